@@ -9,7 +9,7 @@ import { runToEnd } from '../../src/support/work.js';
 import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
 import { check } from '../kernel/chain/judged.js';
-import { draws, law, premise } from '../law.js';
+import { draws, law, premise, slowTest } from '../law.js';
 import { everyExecution } from '../oracle/enumerate.js';
 
 const write = writerIn(sharedFolder());
@@ -54,7 +54,7 @@ law([aQuestion], { numRuns: draws(100) })(
   },
 );
 
-test.each([
+slowTest.each([
   ['n=4 f=1', '0000', '1000 p0@1'],
   ['n=4 f=2', '0000', '0000 p0@1-p3'],
   ['n=3 f=1 failures=general-omission', '000', '100 p0!1'],
@@ -85,7 +85,7 @@ test.each([
   expect((await sameview(`generate ${options}`)).stderr).toContain(words);
 });
 
-test.each([
+slowTest.each([
   ['-n 4 -f 1', '', false],
   ['-n 4 -f 1', '--strategy textbook', true],
   ['-n 6 -f 3', '', true],

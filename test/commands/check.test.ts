@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { slowTest } from '../law.js';
 
 describe('check', () => {
   test('gives its verdict in two lines, and the argument only with --why', async () => {
@@ -55,16 +56,19 @@ describe('check', () => {
     ]);
   });
 
-  test('shortens the table of views for a large model, and counts the omitted rows', async () => {
-    const inputs = '0'.repeat(60);
-    const links = `${inputs} p0@20\n~p3 ${inputs} p0@20:p1\n`;
-    const chain = `sameview/chain 1\nn=60 f=58 rounds=58\n${links}`;
-    const { stdout } = await sameview('check -', { stdin: chain });
-    expect(stdout).toMatch(/… {2,}18 more/);
-    expect(stdout).toMatch(/round 21 .*← first difference/);
-    expect(stdout.match(/^ {2}round \d+ /gm)).toHaveLength(5);
-    expect(stdout.split('\n').length).toBeLessThan(24);
-  });
+  slowTest(
+    'shortens the table of views for a large model, and counts the omitted rows',
+    async () => {
+      const inputs = '0'.repeat(60);
+      const links = `${inputs} p0@20\n~p3 ${inputs} p0@20:p1\n`;
+      const chain = `sameview/chain 1\nn=60 f=58 rounds=58\n${links}`;
+      const { stdout } = await sameview('check -', { stdin: chain });
+      expect(stdout).toMatch(/… {2,}18 more/);
+      expect(stdout).toMatch(/round 21 .*← first difference/);
+      expect(stdout.match(/^ {2}round \d+ /gm)).toHaveLength(5);
+      expect(stdout.split('\n').length).toBeLessThan(24);
+    },
+  );
 
   test.each([
     ['~p2 000 p0@1-p2', 'p2 can distinguish these two executions\n'],
@@ -172,7 +176,7 @@ describe('check --all', () => {
     expect(await sameview(`${line} --all`, { stdin })).toEqual(await sameview(line, { stdin }));
   });
 
-  test('says how many further errors are not shown', async () => {
+  slowTest('says how many further errors are not shown', async () => {
     const wrong = '~p1 000\n~p1 111\n'.repeat(60);
     const { stdout } = await sameview('check - --all', { stdin: `${head(3, 1)}000\n${wrong}` });
     expect(stdout).toContain('… and 19 more errors\n');

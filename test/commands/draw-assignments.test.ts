@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { slowTest } from '../law.js';
 
 const write = writerIn(sharedFolder());
 const drawn = async (line: string) => (await sameview(`draw ${line} --width 300`)).stdout;
@@ -86,7 +87,7 @@ test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
   },
 );
 
-test('a figure does not depend on the executions and witnesses that are blank', async () => {
+slowTest('a figure does not depend on the executions and witnesses that are blank', async () => {
   const figureWith = async (middle: string, format: string) => {
     const file = fileOf('secret.chain', `n=3 f=1\n000\n${middle}\n~ 000 p0@1`);
     const blanks = '--blank-executions 1 --blank-witnesses';

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
+import { slowTest } from '../law.js';
 
 const drawn = async (line: string, stdin = '') =>
   (await sameview(`draw ${line}`, { stdin })).stdout;
 
 const WRONG = "'α_0^1 ~p0 α_1^1 ~p2 α_2^1' -n 4 -f 1";
 
-test.each([
+slowTest.each([
   '-n 3 -f 1',
   '-n 3 -f 1 --strategy shortest',
   '-n 4 -f 2',
@@ -92,7 +93,7 @@ test('--outline works at any size, and for a file', async () => {
     expect(await drawn(`${line} --outline`, stdin)).toMatch(/^\S.* 15 links\n├─ \S/);
 });
 
-test('a statement counts the crashes inside its ≈', async () => {
+slowTest('a statement counts the crashes inside its ≈', async () => {
   const text = await drawn('examples/slides/two-crashes.chain --levels --width 300');
   expect(text.match(/(?<=\(uses )\d/g)?.join('')).toBe('2122222');
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
+import { slowTest } from '../law.js';
 
 const drawn = async (line: string, stdin = '') =>
   (await sameview(`draw ${line}`, { stdin })).stdout;
@@ -21,7 +22,7 @@ const SMALL = [
   '-n 4 -f 2 --strip 5..8 --value-names abort,commit',
 ];
 
-test.each(['-r 1', '-r 2', '-r 1 --width 345pt', '-r 2 --width 17cm'])(
+slowTest.each(['-r 1', '-r 2', '-r 1 --width 345pt', '-r 2 --width 17cm'])(
   'with %s, all figures of up to four executions have the same cell',
   async (options) => {
     const sizes = new Set<string>();
@@ -99,7 +100,7 @@ test('a comment takes at most three lines above its cell', async () => {
   expect(lines.filter((it) => it.length > 2 && comment.includes(it))).toHaveLength(3);
 });
 
-test('a name with failures is mathematics on each of its lines', async () => {
+slowTest('a name with failures is mathematics on each of its lines', async () => {
   const tikz = await drawn('examples/slides/two-crashes.chain --levels --format tikz');
   expect(tikz).toContain('$p_{2}$@2:$p_{1}$..');
   expect(tikz).not.toMatch(/p\d@/);
@@ -133,13 +134,14 @@ test('the slides of a chain have the assumption, each reason, and the contradict
   expect(slides.at(-1)).toMatch(/contradiction.*so no algorithm/);
 });
 
-test.each(['-n 3 -f 1', '-n 4 -f 2', '-n 5 -f 3', 'examples/slides/two-crashes.chain --levels'])(
-  'no slide of %s is a wall of text',
-  async (line) => {
-    for (const slide of await slidesOf(line))
-      expect(slide.split(' ').length, slide).toBeLessThan(90);
-  },
-);
+slowTest.each([
+  '-n 3 -f 1',
+  '-n 4 -f 2',
+  '-n 5 -f 3',
+  'examples/slides/two-crashes.chain --levels',
+])('no slide of %s is a wall of text', async (line) => {
+  for (const slide of await slidesOf(line)) expect(slide.split(' ').length, slide).toBeLessThan(90);
+});
 
 test.each([
   ['', 'p1 crashes in round 1 after reaching p0.'],

@@ -193,7 +193,7 @@ describe('the figure of a graph', () => {
   const textsOf = (svg: string) =>
     [...svg.matchAll(/<text .*?<\/text>/g)].map(([it]) => it.replace(/<.*?>/g, ''));
 
-  test('is selected by the extension, unless --export or --json is given', async () => {
+  slowTest('is selected by the extension, unless --export or --json is given', async () => {
     const file = join(folder, 'graph.svg');
     const written = async (rest: string) => {
       expect(await sameview(`graph -n 3 -f 1 -o '${file}'${rest}`)).toMatchObject({ exit: 0 });

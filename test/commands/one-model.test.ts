@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_PROCESSES, MAX_ROUNDS } from '../../src/kernel/model/model.js';
 import { sameview } from '../app/cli/sameview.js';
+import { IS_QUICK } from '../law.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
 
@@ -20,12 +21,12 @@ const FORMS = {
   'a proof in JSON': await generated('-n 4 -f 2 -r 1 --format proof-json'),
 };
 
-const OPTIONS = [
+const BOUNDARIES = [
   ...[0, 1, 2, MAX_PROCESSES, MAX_PROCESSES + 1].map((n) => `-n ${n}`),
   ...[0, 4, 5].map((f) => `-f ${f}`),
   ...[0, MAX_ROUNDS, MAX_ROUNDS + 1].map((rounds) => `-r ${rounds}`),
-  '-n 4 -f 2 -r 1',
 ];
+const OPTIONS = ['-n 4 -f 2 -r 1', ...(IS_QUICK ? [] : BOUNDARIES)];
 
 describe.each(Object.entries(FORMS))('given %s', (_, stdin) => {
   test.each(OPTIONS)(

@@ -4,6 +4,7 @@ import { sameview } from '../../src/app/cli/index.js';
 import { hover } from '../../src/app/language-server/hover.js';
 import { quickFixActions } from '../../src/app/language-server/quick-fix.js';
 import { addWitnessActions } from '../../src/app/language-server/witness-edits.js';
+import { slowTest } from '../law.js';
 
 const DEFINITIONS = `sameview/chain 1
 n=3 f=1 first=1
@@ -32,7 +33,7 @@ test.each([
   expect([exit, [...new Set(titles(stdout))]]).toEqual([0, names]);
 });
 
-test('a list of blank executions may have names with two indices', async () => {
+slowTest('a list of blank executions may have names with two indices', async () => {
   const blank = (list: string) => run(['draw', '-', '--blank-executions', list], PROOF);
   expect((await blank('A_{1,3},A_{1,2}')).stdout).toBe((await blank('1,2')).stdout);
   // A_{2,1} and A_{2,2} are one execution, because p2 sends nothing to itself.
@@ -52,26 +53,26 @@ test.each([
   expect((drawn.stdout + drawn.stderr).replace(/\s+/g, ' ')).toContain(words);
 });
 
-test('draw says how to unfold a whole chain of more than 63 links', async () => {
+slowTest('draw says how to unfold a whole chain of more than 63 links', async () => {
   const long = PROOF.replace('n=3', 'n=6');
   expect((await run(['draw', '-'], long)).stderr).toContain('--strip 0..78');
   expect((await run(['draw', '-', '--strip', '0..70'], long)).stderr).toBe('');
   expect((await run(['draw', '-'], PROOF)).stderr).toBe('');
 });
 
-test('expand, the levels and the explorer use the author’s names', async () => {
+slowTest('expand, the levels and the explorer use the author’s names', async () => {
   expect((await run(['expand', '-'], PROOF)).stdout).toMatch(/^~p\d 000 p1@1- +# A_\{1,3\}$/m);
   expect((await run(['draw', '-', '--levels'], PROOF)).stdout).toContain('C_0 ≈ C_3');
   expect((await run(['explore', '-', '-o', '-'], PROOF)).stdout).toContain('"000 p0@1-":"A_{1,3}"');
 });
 
-test('a file’s names never state a requirement', async () => {
+slowTest('a file’s names never state a requirement', async () => {
   const cheat = 'n=3 f=1\nα^k := 000\nα^0 ~ α^n';
   expect((await run(['check', '-', '--to', 'α^n'], cheat)).exit).toBe(1);
   expect((await run(['check', '-', '--to', 'C_3'], PROOF)).exit).toBe(2);
 });
 
-test('a range of sizes gives one verdict, which claims only those sizes', async () => {
+slowTest('a range of sizes gives one verdict, which claims only those sizes', async () => {
   const { exit, stdout } = await run(['check', '-', '-n', '3..6', '--claim', 'bound'], PROOF);
   expect([exit, stdout]).toEqual([
     0,

@@ -195,7 +195,7 @@ const READINGS = [
   ['-n 2 -f 1 -r 2 --failures message-loss', '00 ≈ 11'],
 ] as const;
 
-test.each(READINGS)(
+slowTest.each(READINGS)(
   'with %s, draw, explore and expand read %j as check does',
   async (options, text) => {
     const { exit, verdict, model, start, end, links } = await report(options, text);

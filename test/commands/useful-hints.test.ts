@@ -3,7 +3,7 @@ import { formatExecution } from '../../src/model/notation/notation.js';
 import { textbookProof } from '../../src/proof/lemmas/textbook.js';
 import { sameview } from '../app/cli/sameview.js';
 import { anExecution } from '../arbitraries.js';
-import { draws, law, premise } from '../law.js';
+import { draws, premise, slowLaw, slowTest } from '../law.js';
 
 const ONE_LINE = 'α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
 const ATTEMPTS = [
@@ -17,7 +17,7 @@ const ATTEMPTS = [
   ['similar α^0 α^n', ''],
 ];
 
-test.each([
+slowTest.each([
   [3, 1, 1],
   [3, 1, 2],
   [3, 2, 1],
@@ -41,7 +41,7 @@ test.each([
 
 const SMALL = { n: 4, f: 2, rounds: 2 };
 
-law([anExecution(SMALL), anExecution(SMALL)], { numRuns: draws(200) })(
+slowLaw([anExecution(SMALL), anExecution(SMALL)], { numRuns: draws(200) })(
   'an invalid link is called a dead end exactly if no more links exist',
   async (...pair) => {
     const [from, to] = pair.map((it) => formatExecution(it));

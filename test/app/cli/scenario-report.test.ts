@@ -8,6 +8,7 @@ import { differences } from '../../../src/scenario/differences.js';
 import type { CommandReport } from '../../../src/scenario/pipeline.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
+import { slowTest } from '../../law.js';
 
 const folder = sharedFolder();
 const file = writerIn(folder);
@@ -32,7 +33,7 @@ const WRONG = 'n=3 f=1\n000\n~p1 000 p0@1\n';
 const STATEMENTS = 'n=3 f=1\nC_k := 1^k 0^{n-k}\nC_k ~ C_{k+1}\n';
 const commented = (text: string) => text.replaceAll('\n', ' # why\n\n# a remark\n  ');
 
-test.each([
+slowTest.each([
   ['check FILE', WRONG],
   ['check FILE FILE', WRONG],
   ['check FILE --all', `${WRONG}~p0 111\n`],
@@ -52,7 +53,7 @@ test('an error in a statement is recorded with the values of its variables', asy
   ]);
 });
 
-test('the same error at another link of the line is a difference', async () => {
+slowTest('the same error at another link of the line is a difference', async () => {
   const chain = (witness: string) => `n=3 f=1\n000 ~${witness} 000 p0@1-p2 ~p1 000 p0@1\n`;
   expect(await changes('check FILE', chain('p1'), chain('p2'))).toEqual([
     '"link" of item 1 of "errors" is "000 ~p2 000 p0@1-p2", expected "000 p0@1-p2 ~p1 000 p0@1"',
@@ -70,7 +71,7 @@ test('an error in a log is identified by its event, and not only by the field', 
   );
 });
 
-test('a stored scenario that expects an error’s line still requires that line', async () => {
+slowTest('a stored scenario that expects an error’s line still requires that line', async () => {
   const diagnostics = [{ code: 'link.view-differs', at: { line: 3 } }];
   const one = { verdict: 'rejected', model: { n: 3, f: 1, rounds: 1 }, diagnostics };
   for (const [line, result] of [

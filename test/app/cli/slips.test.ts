@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../../src/scenario/command-line.js';
 import { sharedFolder } from '../../folder.js';
+import { slowTest } from '../../law.js';
 import { pipeline } from './pipeline.js';
 import { sameview } from './sameview.js';
 
@@ -36,16 +37,19 @@ const SLIPS = [
   'lesson -o lesson.pdf',
 ];
 
-test('each typical mistake gets a usage error that explains it, and writes no file', async () => {
-  let transcript = '';
-  for (const line of SLIPS) {
-    const { exit, stdout, stderr } = await pipeline(commandsOf(line), folder);
-    expect({ exit, stdout }, line).toEqual({ exit: 2, stdout: '' });
-    transcript += `$ sameview ${line}\n${stderr}\n`;
-  }
-  expect(readdirSync(folder)).toEqual([]);
-  await expect(transcript).toMatchFileSnapshot('words/slips.txt');
-});
+slowTest(
+  'each typical mistake gets a usage error that explains it, and writes no file',
+  async () => {
+    let transcript = '';
+    for (const line of SLIPS) {
+      const { exit, stdout, stderr } = await pipeline(commandsOf(line), folder);
+      expect({ exit, stdout }, line).toEqual({ exit: 2, stdout: '' });
+      transcript += `$ sameview ${line}\n${stderr}\n`;
+    }
+    expect(readdirSync(folder)).toEqual([]);
+    await expect(transcript).toMatchFileSnapshot('words/slips.txt');
+  },
+);
 
 test.each([...SPLIT_EXECUTIONS, 'similar 000'])(
   'the error for the command "%s" suggests a corrected command that works',

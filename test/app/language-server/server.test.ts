@@ -105,7 +105,7 @@ test.concurrent('exits when its standard input is closed', async () => {
   expect(await server.isOver).toBe(false);
 });
 
-test('applying the quick fixes for wrong witnesses makes every link valid', async () => {
+slowTest('applying the quick fixes for wrong witnesses makes every link valid', async () => {
   const { stdout: chain } = await sameview('generate -n 4 -f 2 --count 40 --no-names');
   const editor = await Editor.open('answer.chain');
   const wrong = chain.replace(/~p\d/g, '~p0').split('\n');

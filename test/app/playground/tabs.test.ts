@@ -24,25 +24,31 @@ function edits(text: string, pattern: RegExp, replacement = ''): readonly string
   );
 }
 
-test('deleting any line that ends in -p1 or -p2 from the example chain breaks a link', async () => {
-  const { hint, text, run } = tab('Chain', 'homework.chain');
-  expect(hint).toContain('Delete any line that ends in -p1 or -p2');
-  const all = edits(text, /^.*-p[12]\n/gm);
-  expect(all).toHaveLength(6);
-  for (const edited of all)
-    expect((await run(edited)).findings).toMatchObject([
-      { diagnostic: { code: 'link.view-differs' } },
-    ]);
-});
+slowTest(
+  'deleting any line that ends in -p1 or -p2 from the example chain breaks a link',
+  async () => {
+    const { hint, text, run } = tab('Chain', 'homework.chain');
+    expect(hint).toContain('Delete any line that ends in -p1 or -p2');
+    const all = edits(text, /^.*-p[12]\n/gm);
+    expect(all).toHaveLength(6);
+    for (const edited of all)
+      expect((await run(edited)).findings).toMatchObject([
+        { diagnostic: { code: 'link.view-differs' } },
+      ]);
+  },
+);
 
-test('the example proof needs each "remove" and "restore" line, and holds for n=100', async () => {
-  const { hint, text, run } = tab('Proof', 'homework.proof');
-  expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
-  const all = edits(text, /^ *(remove|restore) .*\n/gm);
-  expect(all).toHaveLength(9);
-  for (const edited of all) expect((await run(edited, '--hints few')).exit).toBe(1);
-  expect((await run(text, '-n 100')).exit).toBe(0);
-});
+slowTest(
+  'the example proof needs each "remove" and "restore" line, and holds for n=100',
+  async () => {
+    const { hint, text, run } = tab('Proof', 'homework.proof');
+    expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
+    const all = edits(text, /^ *(remove|restore) .*\n/gm);
+    expect(all).toHaveLength(9);
+    for (const edited of all) expect((await run(edited, '--hints few')).exit).toBe(1);
+    expect((await run(text, '-n 100')).exit).toBe(0);
+  },
+);
 
 test('moving any checkpoint in the example one event later stops the domino effect', async () => {
   const { hint, text, run } = tab('Checkpoints', 'domino.run');

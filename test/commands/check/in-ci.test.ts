@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
+import { slowTest } from '../../law.js';
 
 const chain = (model: string, body: string) => `sameview/chain 1\n${model}\n${body}\n`;
 const PROOF = 'α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i';
@@ -27,7 +28,7 @@ test('an error and another file’s warning both have paths from the workspace',
   expect(stdout).toContain(`::error file=${basename(folder)}/wrong.chain,`);
 });
 
-test('a SARIF message has its braces doubled', async () => {
+slowTest('a SARIF message has its braces doubled', async () => {
   const stdin = chain('n=3 f=1', 'A_{k,j} := 1^k 0^{n-k}\nA_{1,0} ~ A_{2,0}');
   const { stdout } = await sameview('check - --reporter sarif', { stdin });
   expect(JSON.parse(stdout).runs[0].results[0].message.text).toContain('A_{{1,0}}');

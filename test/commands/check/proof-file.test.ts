@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { textbookProof } from '../../../src/proof/lemmas/textbook.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const PROOF = textbookProof({ n: 4, f: 2, rounds: 2 });
 const TALKATIVE = PROOF.replaceAll(/.*silence\(q\).*\n/g, '');
 const check = (stdin: string, options = '') => sameview(`check - ${options}`, { stdin });
 
-test.each([
+slowTest.each([
   [
     'no base case',
     PROOF.replace('k ≤ rounds', 'k > 0'),
@@ -42,7 +43,7 @@ test.each(['mod', 'hw-mod-3'])('the missing file %s is not read as a chain', asy
   expect((await sameview(`check ${name}`)).stderr).toContain('file.unreadable');
 });
 
-test('an instance is found in a chain that is far too long to walk', async () => {
+slowTest('an instance is found in a chain that is far too long to walk', async () => {
   const deep = PROOF.replace('k ≤ rounds', 'k < rounds');
   const { instance } = JSON.parse((await check(deep, '-n 40 -f 38 --json')).stdout);
   expect(instance.calls.map((it: { round: number }) => it.round)).toEqual(
@@ -50,7 +51,7 @@ test('an instance is found in a chain that is far too long to walk', async () =>
   );
 });
 
-test('an instance numbers processes as the file does', async () => {
+slowTest('an instance numbers processes as the file does', async () => {
   const { stdout } = await check(TALKATIVE.replace('rounds=2', 'first=1'));
   expect(stdout).toContain('with p=p1, q=p4, k=1');
   expect(stdout).not.toContain('p0');

@@ -4,6 +4,7 @@ import { Sources } from '../../../src/commands/framework/input/sources.js';
 import { PLAIN } from '../../../src/report/style.js';
 import { bytesOf } from '../../../src/support/input/bytes.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 /** A file system in which every path has this content and kind. */
 function holding(bytes: Uint8Array, kind = 'file'): Sources {
@@ -42,14 +43,17 @@ test('keeps only whole lines from the beginning of a long stream', async () => {
 
 const CHAIN = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2 # why?\n';
 
-test('errors quote the source line from stdin, but not in machine-readable reports', async () => {
-  const { stdout } = await sameview(['check', '-'], { stdin: CHAIN });
-  expect(stdout).toContain('\n\n  3 │ 000\n  4 │ ~p2 000 p0@1-p2 # why?\n    │  ^^\n');
-  for (const reporter of ['json', 'sarif', 'junit'])
-    expect(
-      (await sameview(['check', '-', '--reporter', reporter], { stdin: CHAIN })).stdout,
-    ).not.toMatch('│');
-});
+slowTest(
+  'errors quote the source line from stdin, but not in machine-readable reports',
+  async () => {
+    const { stdout } = await sameview(['check', '-'], { stdin: CHAIN });
+    expect(stdout).toContain('\n\n  3 │ 000\n  4 │ ~p2 000 p0@1-p2 # why?\n    │  ^^\n');
+    for (const reporter of ['json', 'sarif', 'junit'])
+      expect(
+        (await sameview(['check', '-', '--reporter', reporter], { stdin: CHAIN })).stdout,
+      ).not.toMatch('│');
+  },
+);
 
 test('an error in a command-line argument quotes that argument', async () => {
   const { stderr } = await sameview(['similar', '000', '000 p7@1', '-f', '1']);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { sameview as withFiles } from '../../../src/app/cli/index.js';
 import { sameview } from '../../app/cli/sameview.js';
 import type { World } from '../../io.js';
+import { slowTest } from '../../law.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
 const headerless = (text: string) => text.replace(/^sameview.*\n/, '');
@@ -39,7 +40,7 @@ test.each<[string, World]>([
   expect(stderr).toContain('standard input was not read');
 });
 
-test.each(['check', 'check -n 4', 'check -f 1', 'expand -n 4 -f 1'])(
+slowTest.each(['check', 'check -n 4', 'check -f 1', 'expand -n 4 -f 1'])(
   '"%s" cannot generate a proof, so it reads a pipe, which must not be blank',
   async (line) => {
     expect((await sameview(line, { stdin: `${CHAIN}~ 0000\n` })).exit).toBe(1);

@@ -11,7 +11,7 @@ import { formatExecution } from '../../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../../src/topics/algorithms/algorithm/algorithm.js';
 import { bundled } from '../../../../src/topics/algorithms/algorithm/bundled/bundled.js';
 import { replay } from '../../../../src/topics/algorithms/analyses/replay.js';
-import { law, slowTest } from '../../../law.js';
+import { slowLaw, slowTest } from '../../../law.js';
 
 const BYZANTINE = { n: 5, f: 1, failures: 'byzantine' } as const;
 const AGREEMENT = { ...BYZANTINE, properties: ['agreement'] };
@@ -65,7 +65,7 @@ const aModel = fc.record({
   failures: fc.constantFrom('byzantine', 'clean-crash'),
 });
 
-law([aModel.chain((model) => fc.tuple(fc.constant(model), executions(model)))])(
+slowLaw([aModel.chain((model) => fc.tuple(fc.constant(model), executions(model)))])(
   'every generated execution can be replayed in its model',
   ([model, execution]) => {
     expect(replay(bundled.get('majority')!, execution, model).kind).toBe('replayed');

@@ -16,7 +16,7 @@ test('a correct algorithm passes, whether given as an object or as a file URL', 
   await expectCorrect(url, { n: 3, f: 0 });
 });
 
-test('an incorrect algorithm fails with a diagram of the counterexample', async () => {
+slowTest('an incorrect algorithm fails with a diagram of the counterexample', async () => {
   const failure = await expectCorrect(floodset, { n: 4, f: 2, rounds: 2 }).catch((it) => it);
   expect(failure).toBeInstanceOf(NotCorrect);
   expect(failure.refutation.kind).toBe('refuted');

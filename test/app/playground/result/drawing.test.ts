@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../../../src/app/cli/index.js';
 import { drawCommands, exploreCommands } from '../../../../src/app/playground/result/drawing.js';
 import { commandsOf } from '../../../../src/scenario/command-line.js';
+import { slowTest } from '../../../law.js';
 
 const files = {
   'a.chain': 'n=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n',
@@ -25,7 +26,7 @@ test.each([
   expect(await outputOf(exploreCommands(commandsOf(line)))).toMatch(/^<!doctype html/i);
 });
 
-test('the figure for solve shows the chain whose links its verdict counts', async () => {
+slowTest('the figure for solve shows the chain whose links its verdict counts', async () => {
   const line = 'solve -n 3 -f 1';
   const { stdout } = await sameview(line);
   const [solve] = drawCommands(commandsOf(line), undefined, 800)!;

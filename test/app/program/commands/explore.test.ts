@@ -15,13 +15,16 @@ describe('explore', () => {
     expect(stderr).toContain('add -o FILE.html');
   });
 
-  test.each(['--log', '--incomplete', '--send-first', '--crash-event crash', '--header h.json'])(
-    'a Byzantine proof ignores %s with a note',
-    async (given) => {
-      const { exit, stderr } = await sameview(`explore -n 3 -f 1 --failures byzantine ${given}`);
-      expect([exit, stderr]).toEqual([0, expect.stringMatching(/^note: --\S+ is ignored, .*\n$/)]);
-    },
-  );
+  slowTest.each([
+    '--log',
+    '--incomplete',
+    '--send-first',
+    '--crash-event crash',
+    '--header h.json',
+  ])('a Byzantine proof ignores %s with a note', async (given) => {
+    const { exit, stderr } = await sameview(`explore -n 3 -f 1 --failures byzantine ${given}`);
+    expect([exit, stderr]).toEqual([0, expect.stringMatching(/^note: --\S+ is ignored, .*\n$/)]);
+  });
 
   test('the page opens on the proof if given -n and -f, and otherwise on the lesson', async () => {
     expect((await subject('explore -n 4 -f 2')).opensOn).toBe('proof');
@@ -98,7 +101,7 @@ describe('explore', () => {
     expect(await subject('explore -n 7 -f 5')).not.toHaveProperty('graph');
   });
 
-  test.each([
+  slowTest.each([
     ['-n 4 -f 2', 352_000, true],
     ['-n 5 -f 1', 462_000, true],
     ['-n 8 -f 6', 440_000, false],
@@ -114,14 +117,17 @@ describe('explore', () => {
     },
   );
 
-  test.each(['proof', 'proof-json'])('the page for a %s has its source as text', async (format) => {
-    const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --format ${format}`);
-    const { stdout } = await sameview('explore - -n 4 -f 2', { stdin });
-    expect(JSON.parse(/id="source">(.*?)<\/script>/s.exec(stdout)![1]!)).toMatchObject({
-      line: 'check mine.proof -n 4 -f 2',
-      text: expect.stringMatching(/^sameview\/proof 1\nn=3 f=1/),
-    });
-  });
+  slowTest.each(['proof', 'proof-json'])(
+    'the page for a %s has its source as text',
+    async (format) => {
+      const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --format ${format}`);
+      const { stdout } = await sameview('explore - -n 4 -f 2', { stdin });
+      expect(JSON.parse(/id="source">(.*?)<\/script>/s.exec(stdout)![1]!)).toMatchObject({
+        line: 'check mine.proof -n 4 -f 2',
+        text: expect.stringMatching(/^sameview\/proof 1\nn=3 f=1/),
+      });
+    },
+  );
 
   test('--header applies only to a replication log', async () => {
     const folder = 'scenarios/replication/trace-of-another-log';
@@ -139,7 +145,7 @@ describe('explore with one log for each host', () => {
   const a = write('a.log', 'a {"a":1} send\na {"a":2} checkpoint\n');
   const b = write('b.log', 'b {"b":1} checkpoint\nb {"a":1,"b":2} receive\n');
 
-  test('shows the same run as for one log with all the events, in either order', async () => {
+  slowTest('shows the same run as for one log with all the events, in either order', async () => {
     const both = write('both.log', [a, b].map((it) => readFileSync(it, 'utf8')).join(''));
     const several = await subject(`explore --log ${b} ${a}`);
     expect(several).toEqual(await subject(`explore --log ${a} ${b}`));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { everyCommand } from '../../../commands/every-command.js';
-import { sampled } from '../../../law.js';
+import { sampled, slowTest } from '../../../law.js';
 import { sameview } from '../../cli/sameview.js';
 
 async function hintFor(line: string): Promise<string> {
@@ -26,7 +26,7 @@ test.each([
   expect(await hintFor(typed)).toBe(`did you mean ${word}?`);
 });
 
-test('no hint offers an option with an invalid or missing value', async () => {
+slowTest('no hint offers an option with an invalid or missing value', async () => {
   expect(await hintFor('draw -n 3 -f 1 --lostx hide')).toContain('--lost hide"');
   const cases = [...(await everyCommand())].flatMap(([name, { options }]) =>
     options.map((option) => ({ name, option })),
