@@ -10,7 +10,7 @@ import { svg } from '../../src/draw/render/svg.js';
 import { tex } from '../../src/draw/render/tex.js';
 import { text } from '../../src/draw/render/text.js';
 import { unicodeText } from '../any-text.js';
-import { draws, law } from '../law.js';
+import { draws, law, slowLaw } from '../law.js';
 
 import { HOSTILE, run } from './examples.js';
 
@@ -95,7 +95,7 @@ law([anyName], { numRuns: draws(100) })(
   },
 );
 
-law([anyName])('in TeX, a name has balanced braces and runs no command', (name) => {
+slowLaw([anyName])('in TeX, a name has balanced braces and runs no command', (name) => {
   const output = tex(name);
   expect(output).toMatch(/^[ -~¡¿À-țẞ‘’“”]*$/u);
   const commands = output.match(/\\[a-zA-Z]+/g) ?? [];
@@ -111,7 +111,7 @@ law([anyName])('in TeX, a name has balanced braces and runs no command', (name) 
   expect(depth).toBe(0);
 });
 
-law([anyName])(
+slowLaw([anyName])(
   'in Mermaid, a name does not end a line, a statement, a comment or a code fence',
   (name) => {
     const lines = mermaid(named(name)).split('\n');

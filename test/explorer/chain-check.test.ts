@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkEveryLink, checkSteps } from '../../src/explorer/chain-check.js';
 import { stepsFrom } from '../../src/similarity/chain/chain.js';
 import { textbook } from '../../src/similarity/generate/textbook.js';
+import { slowTest } from '../law.js';
 
 describe('the in-browser chain check', () => {
   test('checks every link of a short chain and reports its progress', () => {
@@ -11,7 +12,7 @@ describe('the in-browser chain check', () => {
     expect(answers.map(({ checked }) => checked)).toEqual([1999, 3999, 4506]);
   });
 
-  test('spot-checks 10,000 links of a chain that is too long to check in full', () => {
+  slowTest('spot-checks 10,000 links of a chain that is too long to check in full', () => {
     const answers = [...checkEveryLink(textbook({ n: 20, f: 18, rounds: 18 }))];
     const done = { isWhole: false, isDone: true, fault: undefined };
     expect(answers.at(-1)).toMatchObject({ checked: 10_000, ...done });

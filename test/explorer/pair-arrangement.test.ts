@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { diagram } from '../../src/draw/model/diagram.js';
 import { arrange } from '../../src/explorer/pair-arrangement.js';
 import { run } from '../draw/examples.js';
-import { draws, law } from '../law.js';
+import { draws, slowLaw } from '../law.js';
 
 const drawn = (rows: number, rounds: number) => diagram(run('0'.repeat(rows), rounds));
 const shape = fc.tuple(fc.integer({ min: 2, max: 12 }), fc.integer({ min: 1, max: 8 }));
@@ -12,7 +12,7 @@ const room = fc.record({
   height: fc.integer({ min: 0, max: 2000 }),
 });
 
-law([shape, room], { numRuns: draws(100) })(
+slowLaw([shape, room], { numRuns: draws(100) })(
   'no text of a diagram is smaller than 11 pixels',
   (size, space) => {
     const { scale, metrics } = arrange(drawn(...size), space);

@@ -3,7 +3,7 @@ import stringWidth from 'fast-string-width';
 import { expect, test } from 'vitest';
 import { renderExcerpt } from '../../src/report/excerpt.js';
 import { PLAIN } from '../../src/report/style.js';
-import { law } from '../law.js';
+import { slowLaw } from '../law.js';
 
 function excerpt(lines: readonly string[], column: number): string[] {
   const at = { line: lines.length, column };
@@ -31,8 +31,11 @@ const filler = fc
   .array(fc.constantFrom('a', ' ', '\t', '漢', '😀', 'e\u0301', '\x07'), { size: 'large' })
   .map((characters) => characters.join(''));
 
-law([filler, filler])('an excerpt’s caret is aligned and within 100 columns', (before, after) => {
-  const [line = '', carets = ''] = excerpt([`${before}X${after}`], before.length + 1);
-  expect(stringWidth(line.slice(0, line.indexOf('X')))).toBe(carets.indexOf('^'));
-  expect(Math.max(stringWidth(line), carets.length)).toBeLessThanOrEqual(100);
-});
+slowLaw([filler, filler])(
+  'an excerpt’s caret is aligned and within 100 columns',
+  (before, after) => {
+    const [line = '', carets = ''] = excerpt([`${before}X${after}`], before.length + 1);
+    expect(stringWidth(line.slice(0, line.indexOf('X')))).toBe(carets.indexOf('^'));
+    expect(Math.max(stringWidth(line), carets.length)).toBeLessThanOrEqual(100);
+  },
+);

@@ -3,6 +3,7 @@ import { stack } from '../../../src/draw/layout/arrange.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { asRows, rowsOf, unbrokenParts } from '../../../src/draw/layout/pages.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 import { PICTURES } from '../examples.js';
 
 test('rows that arrows connect are one part, unless they are taller than a page', () => {
@@ -28,7 +29,7 @@ test('a panel is tied to the one above if it continues a message', () => {
 const picturesOf = async (line: string): Promise<number> =>
   (await sameview(`${line} --format tikz`)).stdout.match(/begin\{tikzpicture/g)!.length;
 
-test('a figure has several pictures only if it does not fit on one page', async () => {
+slowTest('a figure has several pictures only if it does not fit on one page', async () => {
   expect(await picturesOf('draw examples/slides/general.chain')).toBe(1);
   expect(await picturesOf('draw -n 4 -f 2 --strip 0..30')).toBeGreaterThan(1);
   expect(await picturesOf('draw examples/slides/general.chain --standalone')).toBe(1);

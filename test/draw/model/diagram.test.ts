@@ -209,7 +209,7 @@ slowTest('the picture of a hundred processes says how many messages it leaves ou
   expect(svg(layOutPicture(picture))).toContain('19602 messages are not shown');
 });
 
-test('a run of a thousand steps is drawn in panels, with all of its messages', () => {
+slowTest('a run of a thousand steps is drawn in panels, with all of its messages', () => {
   const messages = Array.from({ length: 500 }, (_, m) => ({
     from: m % 2,
     to: 1 - (m % 2),

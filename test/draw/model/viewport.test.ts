@@ -3,10 +3,10 @@ import { describe, expect } from 'vitest';
 import { defaultZoom, viewportOf } from '../../../src/draw/model/viewport.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { law, slowLaw } from '../../law.js';
 
 describe('the part of two executions that is drawn', () => {
-  law([
+  slowLaw([
     pairs(smallVariant),
     fc.integer({ min: 2, max: 4 }),
     fc.integer({ min: 1, max: 3 }),

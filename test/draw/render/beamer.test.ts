@@ -5,6 +5,7 @@ import { SlidesTooLarge } from '../../../src/draw/layout/slides-too-large.js';
 import { beamer } from '../../../src/draw/render/beamer.js';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
 import { PAXOS_WORDS, slotTables } from '../../../src/topics/replication/report/slot-grid.js';
+import { slowTest } from '../../law.js';
 
 function figure(label: string, labels: number, height = 100): Figure {
   const items = Array(labels).fill(text({ x: 0, y: 0 }, 'start', label, 12, 'name'));
@@ -18,7 +19,7 @@ test('a short slide show is one frame', () => {
   expect(show(5).match(/\\begin\{frame\}/g)).toHaveLength(1);
 });
 
-test('a long slide show is split into small frames that keep every overlay in order', () => {
+slowTest('a long slide show is split into small frames that keep every overlay in order', () => {
   const frames = show(40).split('\\begin{frame}').slice(1);
   const steps = new Set(frames.join().match(/step \d+/g));
   expect([...steps]).toEqual(Array.from({ length: 40 }, (_, i) => `step ${i}`));

@@ -4,6 +4,7 @@ import { NAME_LETTER } from '../../../src/model/notation/letters.js';
 import { SUBSCRIPTS, SUPERSCRIPTS } from '../../../src/model/notation/math-alphabets.js';
 import { CLAUSE_SPELLINGS, SPELLINGS } from '../../../src/model/notation/signs.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const spelled = (table: Readonly<Record<string, readonly string[]>>): readonly string[] =>
   Object.entries(table).flat(2);
@@ -20,7 +21,7 @@ test('every character of a sign, a name or an index in the notation is typeset',
   expect(labels.filter((it) => /U\+|undefined/.test(tex(it)))).toEqual([]);
 });
 
-test('no visible character vanishes', () => {
+slowTest('no visible character vanishes', () => {
   const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCodePoint(code));
   const visible = characters.filter((it) => /[\p{L}\p{N}\p{P}\p{S}]/u.test(it));
   expect(visible.length).toBeGreaterThan(9000);
@@ -44,7 +45,7 @@ const STATEMENTS: Record<keyof typeof SPELLINGS | keyof typeof CLAUSE_SPELLINGS,
 
 const PROOF = ['α_j^i ~ α_{j+1}^i', 'α_{n-1}^i ~ β_{n-1}^i', 'β_j^i ~ β_{j+1}^i'];
 
-test.each(Object.entries({ ...SPELLINGS, ...CLAUSE_SPELLINGS }))(
+slowTest.each(Object.entries({ ...SPELLINGS, ...CLAUSE_SPELLINGS }))(
   'a statement is typeset with each spelling of %s',
   async (sign, spellings) => {
     const lines = spellings.map((it) => STATEMENTS[sign as '~'].replace('?', it));

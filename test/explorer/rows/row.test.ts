@@ -6,7 +6,7 @@ import { rowCells } from '../../../src/explorer/rows/row-cells.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { DEFAULT_NAMES as names } from '../../../src/support/text/names.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 
 law([fc.integer({ min: 1, max: 2000 }), fc.nat()])(
   'a row keeps its ends and its focus, and a sign for hidden steps opens one of them',
@@ -69,19 +69,19 @@ function cellsOf(level: ProofLevel, width: number, hasAllMessages = false) {
 /** At this width, seven rounds only just fail to fit. */
 const TIGHT: [ProofLevel, number] = [new ProofLevel(textbook({ n: 9, f: 7 })), 595];
 
-law([anyLevel, fc.integer({ min: 330, max: 1800 })], { numRuns: draws(400), examples: [TIGHT] })(
-  'a row wraps until it fits, with two executions on each line of a phone',
-  (level, width) => {
-    const { cells } = cellsOf(level, width);
-    const { lines, scale } = arrangeRow(cells, { width, height: 450 });
-    expect(Math.max(...lines.map((it) => it.width * scale))).toBeLessThanOrEqual(width + 0.5);
-    expect(scale).toBeGreaterThanOrEqual(1);
-    expect(lines.flatMap((it) => it.signs)).toHaveLength(cells.length - 1);
-    if (width < 500) expect(lines).toHaveLength(cells.length - 1);
-  },
-);
+slowLaw([anyLevel, fc.integer({ min: 330, max: 1800 })], {
+  numRuns: draws(400),
+  examples: [TIGHT],
+})('a row wraps until it fits, with two executions on each line of a phone', (level, width) => {
+  const { cells } = cellsOf(level, width);
+  const { lines, scale } = arrangeRow(cells, { width, height: 450 });
+  expect(Math.max(...lines.map((it) => it.width * scale))).toBeLessThanOrEqual(width + 0.5);
+  expect(scale).toBeGreaterThanOrEqual(1);
+  expect(lines.flatMap((it) => it.signs)).toHaveLength(cells.length - 1);
+  if (width < 500) expect(lines).toHaveLength(cells.length - 1);
+});
 
-law([anyLevel], { numRuns: draws(400) })(
+slowLaw([anyLevel], { numRuns: draws(400) })(
   'a row leaves out only messages that arrive and do not change, and says so',
   (level) => {
     const [few, all] = [cellsOf(level, 1000), cellsOf(level, 1000, true)];

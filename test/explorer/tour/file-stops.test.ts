@@ -7,6 +7,7 @@ import { levelAction } from '../../../src/proof/levels/level-words.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { linkReason } from '../../../src/similarity/link/link-reason.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 import { stopsOf, written } from './subjects.js';
 
 const TWO_CRASHES = readFileSync('examples/slides/two-crashes.chain', 'utf8');
@@ -17,7 +18,7 @@ const EQUATION = `n=3 f=1\n${LINKS}β_j^i ~ β_{j+1}^i\nα_0^i = α^i\n`;
 const statementsOf = async (text: string) => stopsOf(await written(text)).filter((it) => it.entry);
 const signsOf = ({ row }: TourStop) => Array.from({ length: row!.size }, (_, i) => row!.sign(i));
 
-test.each([TWO_CRASHES, SKETCH, EQUATION])(
+slowTest.each([TWO_CRASHES, SKETCH, EQUATION])(
   'a file’s tour has the headings, comments and steps of draw --levels (%#)',
   async (stdin) => {
     const { stdout } = await sameview('draw - --levels --format text --width 500', { stdin });
@@ -35,7 +36,7 @@ test.each([TWO_CRASHES, SKETCH, EQUATION])(
   },
 );
 
-test('a statement defines its names, and shows the process that it silences', async () => {
+slowTest('a statement defines its names, and shows the process that it silences', async () => {
   const [first, second, third] = await statementsOf(TWO_CRASHES);
   const starts = ({ definitions }: TourStop) => definitions!.map((it) => it.slice(0, 3));
   expect([starts(first!), starts(second!)]).toEqual([
@@ -45,7 +46,7 @@ test('a statement defines its names, and shows the process that it silences', as
   expect(signsOf(third!).at(-1)!.words).toBe('silence p2 from round 2');
 });
 
-test.each([TWO_CRASHES, SKETCH])(
+slowTest.each([TWO_CRASHES, SKETCH])(
   'a sign opens a part that has both its ends (%#)',
   async (text) => {
     let opened = 0;
@@ -74,7 +75,7 @@ test('a proof ends with its contradiction, and a sketch does not', async () => {
   expect(sketch[1]!.entry!.words).toBe('Statement 1 (gap)');
 });
 
-test('a long statement keeps both ends, and its steps add up', async () => {
+slowTest('a long statement keeps both ends, and its steps add up', async () => {
   const [stop] = await statementsOf(
     'n=40 f=1\nα_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ β_{n-1}^i\nβ_j^i ~ β_{j+1}^i',
   );
@@ -107,7 +108,7 @@ test.each([40, 41])('the tour of a file with %d parts says if it skips any', asy
 
 const ONE_LINE = 'α^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
 
-test.each([3, 4, 7, 12, 13, 30])(
+slowTest.each([3, 4, 7, 12, 13, 30])(
   'the one-line proof for n=%d shows its change of input',
   async (n) => {
     const [stop] = await statementsOf(`n=${n} f=1\n${ONE_LINE}\n`);
@@ -127,18 +128,21 @@ test.each([
     expect(stop!.definitions![0]).toContain(it);
 });
 
-test.each([4, 5])('with n=%d, something changes in each shown instance of a series', async (n) => {
-  const stops = await statementsOf(TWO_CRASHES.replace('n=4', `n=${n}`));
-  for (const { row, level, text } of stops.slice(0, 2)) {
-    for (let i = 0; i < row!.size; i++) {
-      const [before, after] = [i, i + 1].map((j) => row!.execution(j).execution);
-      const comparison = compare(level.chain.model, before!, after!);
-      expect(linkReason(comparison).changes).toHaveLength(1);
-      expect(comparison.witnesses).toContain(row!.sign(i).witness);
+slowTest.each([4, 5])(
+  'with n=%d, something changes in each shown instance of a series',
+  async (n) => {
+    const stops = await statementsOf(TWO_CRASHES.replace('n=4', `n=${n}`));
+    for (const { row, level, text } of stops.slice(0, 2)) {
+      for (let i = 0; i < row!.size; i++) {
+        const [before, after] = [i, i + 1].map((j) => row!.execution(j).execution);
+        const comparison = compare(level.chain.model, before!, after!);
+        expect(linkReason(comparison).changes).toHaveLength(1);
+        expect(comparison.witnesses).toContain(row!.sign(i).witness);
+      }
+      expect(text![0]![1].split('skips')[1]!.match(/=/g)).toHaveLength(n - row!.size);
     }
-    expect(text![0]![1].split('skips')[1]!.match(/=/g)).toHaveLength(n - row!.size);
-  }
-});
+  },
+);
 
 test.each([
   ['', true],

@@ -14,7 +14,7 @@ import { stepsFrom } from '../../../src/similarity/chain/chain.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { draws, law, premise } from '../../law.js';
+import { draws, law, premise, slowLaw, slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 import { firstDifferences, witnessesOf } from '../../oracle/similar.js';
 import { isUp, nestedView } from '../../oracle/views.js';
@@ -40,7 +40,7 @@ describe('the way a link’s change propagates from process to process', () => {
     },
   );
 
-  law([pairs(smallVariant), fc.nat(4)])(
+  slowLaw([pairs(smallVariant), fc.nat(4)])(
     'is described as finished only if no other process notices the difference later',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
@@ -81,7 +81,7 @@ describe('the way a link’s change propagates from process to process', () => {
 });
 
 describe('the page’s example of how a link could lose its witnesses', () => {
-  test.each([
+  slowTest.each([
     { n: 3, f: 1, rounds: 1 },
     { n: 4, f: 2, rounds: 2 },
     { n: 5, f: 2, rounds: 2 },

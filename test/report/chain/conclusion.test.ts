@@ -9,6 +9,7 @@ import { NONE } from '../../../src/similarity/graph/execution-tree.js';
 import { distancesFrom, similarityGraph } from '../../../src/similarity/graph/similarity-graph.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 test.each([
   ['check -n 3 -f 1 --why', /probability at least 1\/16,/],
@@ -40,7 +41,7 @@ test('a length with many digits is exact in JSON, and not repeated in the text',
   expect(randomisedBoundText({ n: 30, f: 20, rounds: 20 }, 10n ** 20n)).toContain('1/(links+1)');
 });
 
-test.each<Model>([
+slowTest.each<Model>([
   { n: 4, f: 2, rounds: 2 },
   { n: 2, f: 1, rounds: 2, failures: 'message-loss' },
 ])(

@@ -12,7 +12,7 @@ import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { stretch } from '../../draw/examples.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import type { Step } from '../../oracle/judge.js';
 
 const whole = (n: number, options = {}) => {
@@ -158,7 +158,7 @@ describe('an animation', () => {
     expect(stdout).toContain('Ann’s round-1 message to Cy is lost.');
   });
 
-  test('opens with the problem that the chain states', async () => {
+  slowTest('opens with the problem that the chain states', async () => {
     const { stdout: stdin } = await sameview('generate -n 3 -f 2 -r 1 --uniform');
     const { stdout } = await sameview('draw - --animate --format svg', { stdin });
     expect(stdout).toContain(

@@ -23,7 +23,7 @@ import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anExecution } from '../../arbitraries.js';
 import { placed } from '../../draw/placed.js';
-import { draws, law, premise } from '../../law.js';
+import { draws, law, premise, slowLaw, slowTest } from '../../law.js';
 import { isDelivered, isUp } from '../../oracle/views.js';
 
 /** A part of a student's proof, which takes the senders and their receivers in any order. */
@@ -97,7 +97,7 @@ function readDiagram({ rows, arrows }: Diagram) {
   }));
 }
 
-law([excerpts])('a table’s diagrams, labels and note determine every execution', (excerpt) => {
+slowLaw([excerpts])('a table’s diagrams, labels and note determine every execution', (excerpt) => {
   const { rows, notes } = tableOf(excerpt);
   const cells = rows.flatMap((row, i) => row.cells.slice(i === 0 ? 0 : 1));
   expect(cells.map((it) => readDiagram(it.diagram))).toEqual(
@@ -147,7 +147,7 @@ const anyExcerpt = (executions: readonly Execution[], witness?: number): Excerpt
   })),
 });
 
-law([excerpts, fc.integer({ min: 2, max: 12 })])(
+slowLaw([excerpts, fc.integer({ min: 2, max: 12 })])(
   'at any width, each link is in one line, and the nearest heading above it is true',
   (excerpt, capacity) => {
     const lines = wrapRows(tableOf(excerpt).rows, capacity).flatMap((it) => it.lines);
@@ -170,7 +170,7 @@ law([excerpts, fc.integer({ min: 2, max: 12 })])(
   },
 );
 
-law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max: 900 })], {
+slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max: 900 })], {
   numRuns: draws(200),
 })('blanks move nothing, and no words say what a blank execution is', (excerpt, picks, width) => {
   const blankIndices = new Set(picks.map((it) => excerpt.steps[it % excerpt.steps.length]!.index));
@@ -193,7 +193,7 @@ law([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, max:
   }
 });
 
-test('blank witnesses do not show where a wrong chain breaks', async () => {
+slowTest('blank witnesses do not show where a wrong chain breaks', async () => {
   const { stdout } = await sameview(
     "draw '000 ~ 000 p1@1-p0 ~p2 010 p1@1-p0' -n 3 -f 1 --blank-witnesses",
   );
@@ -201,7 +201,7 @@ test('blank witnesses do not show where a wrong chain breaks', async () => {
   expect(stdout).not.toMatch(/decides|≁|invalid/);
 });
 
-law([anExecution(MODEL), anExecution(MODEL), fc.option(fc.nat(3), { nil: undefined })])(
+slowLaw([anExecution(MODEL), anExecution(MODEL), fc.option(fc.nat(3), { nil: undefined })])(
   'every caption of an invalid link has its cause, and not the argument for a valid one',
   (a, b, witness) => {
     const compared = similarity(MODEL, a, b);
@@ -281,7 +281,7 @@ test('the limit on messages applies after the senders have been chosen', () => {
   expect(notes.join()).not.toContain('not shown');
 });
 
-law([anExecution(MODEL), anExecution(MODEL)])(
+slowLaw([anExecution(MODEL), anExecution(MODEL)])(
   'the messages that are chosen next to a blank do not depend on the blank',
   (shown, blank) => {
     const arrowsNextTo = (other: Execution) => {
@@ -292,15 +292,14 @@ law([anExecution(MODEL), anExecution(MODEL)])(
   },
 );
 
-law([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], { numRuns: draws(200) })(
-  'a table with all messages keeps to its width',
-  (n, width) => {
-    const table = tableOf(excerptOf(textbook({ n, f: 1 }), 0n, 3n), { messages: 'all' });
-    const lines = tableText(table, { width }).split('\n');
-    expect(lines.filter((it) => it.length > width)).toEqual([]);
-    expect(tableFigure(table, { width: 6 * width }).width).toBeLessThan(6 * width + 0.01);
-  },
-);
+slowLaw([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], {
+  numRuns: draws(200),
+})('a table with all messages keeps to its width', (n, width) => {
+  const table = tableOf(excerptOf(textbook({ n, f: 1 }), 0n, 3n), { messages: 'all' });
+  const lines = tableText(table, { width }).split('\n');
+  expect(lines.filter((it) => it.length > width)).toEqual([]);
+  expect(tableFigure(table, { width: 6 * width }).width).toBeLessThan(6 * width + 0.01);
+});
 
 test('a band ends where its witness decides, because the views may differ afterwards', () => {
   const excerpt = excerptOf(textbook({ n: 3, f: 1 }), 0n, 2n);

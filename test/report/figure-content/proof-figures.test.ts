@@ -5,6 +5,7 @@ import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { levelsPicture } from '../../../src/report/figure-content/table/levels-picture.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const messagesIn = ({ diagram }: TableCell): readonly string[] =>
   diagram.arrows.map(({ from, to }) => `${from.row} ${to.row} ${from.column}`);
@@ -29,7 +30,7 @@ const GENERAL = readFileSync('examples/slides/general.chain', 'utf8');
 const drawn = async (options: string, stdin = GENERAL): Promise<string> =>
   (await sameview(`draw - ${options}`, { stdin })).stdout;
 
-test.each(['', '--link 3', '--format beamer', '--animate --format svg'])(
+slowTest.each(['', '--link 3', '--format beamer', '--animate --format svg'])(
   'titles in i and j come with their values, with the options "%s"',
   async (options) => {
     expect((await drawn(options)).replaceAll('$', '')).toMatch(/shown for n=5, i=2 and j=2/i);

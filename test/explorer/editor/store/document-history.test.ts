@@ -4,6 +4,7 @@ import {
   DocumentHistory,
   type SessionStore,
 } from '../../../../src/explorer/editor/store/document-history.js';
+import { slowTest } from '../../../law.js';
 
 const session = (text: string) => ({ line: 'check a.chain', files: { 'a.chain': text } });
 const START = session('start');
@@ -84,7 +85,7 @@ test('a window that has missed a change keeps the other window’s undo steps to
   expect(newer.current).toEqual(session('homework'));
 });
 
-test('a long history is truncated in storage, keeping the latest steps', () => {
+slowTest('a long history is truncated in storage, keeping the latest steps', () => {
   const store = memory();
   const history = opened(store);
   const version = (i: number) => session(`${i}`.padEnd(50_000));

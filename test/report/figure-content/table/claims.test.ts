@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import type { Figure } from '../../../../src/draw/layout/figure.js';
 import type { Arrow, Diagram } from '../../../../src/draw/model/diagram.js';
 import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/chain-table.js';
@@ -27,7 +27,7 @@ import { STRATEGIES } from '../../../../src/similarity/generate/strategy.js';
 import { runToEnd } from '../../../../src/support/work.js';
 import { anExecution, randomWalks, smallVariant } from '../../../arbitraries.js';
 import { placed } from '../../../draw/placed.js';
-import { draws, largest, law, premise } from '../../../law.js';
+import { draws, largest, law, premise, slowLaw, slowTest } from '../../../law.js';
 import { isCorrect, isDelivered, isUp, nestedView } from '../../../oracle/views.js';
 
 /* A figure's signs, names, counts and arrows are claims, which the naive oracle checks here. */
@@ -177,7 +177,7 @@ const subjects = fc
 
 const highlights = fc.option(fc.nat(1), { nil: undefined, freq: 2 });
 
-law([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: draws(2000) })(
+slowLaw([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: draws(2000) })(
   'every arrow, name, sign and band in any figure of executions, and on its slides, is true',
   ({ chain, arrangement }, highlight, width) => {
     const table = runToEnd(chainFigure(chain, arrangement, { highlight }));
@@ -257,7 +257,7 @@ law([subjects], { numRuns: draws(3000) })(
   },
 );
 
-law(
+slowLaw(
   [
     subjects,
     fc.nat(1),
@@ -284,7 +284,7 @@ law(
   },
 );
 
-law([chains], { numRuns: draws(1000) })(
+slowLaw([chains], { numRuns: draws(1000) })(
   'an execution with failures looks the same in both of its rows, apart from its marks',
   (chain) => {
     const table = tableOf(chain);
@@ -300,7 +300,7 @@ law([chains], { numRuns: draws(1000) })(
   },
 );
 
-law([chains], { numRuns: draws(500) })(
+slowLaw([chains], { numRuns: draws(500) })(
   'without marks, any chain looks like a valid one',
   (chain) => {
     const table = tableOf(asClaimed(chain), { marks: false });
@@ -329,7 +329,7 @@ function proofOf(model: Model, strategy: 'textbook' | 'short' = 'textbook') {
 const mostCrashes = ({ steps }: Excerpt, from: number, to: number) =>
   steps.slice(from, to + 1).reduce((most, it) => Math.max(most, it.execution.crashes.length), 0);
 
-test.each([
+slowTest.each([
   [4, 2, 2],
   [7, 1, 1],
   [7, 2, 2],
@@ -366,7 +366,7 @@ const PROOFS = [
   proofOf({ n: 5, f: 3, rounds: 3 }, 'short'),
 ];
 
-law([fc.nat(2), fc.nat(), fc.boolean()], { numRuns: draws(200) })(
+slowLaw([fc.nat(2), fc.nat(), fc.boolean()], { numRuns: draws(200) })(
   'every claim in the levels down to any link is true, and a count includes its ≈',
   (choice, number, usesFormula) => {
     const { whole, all } = PROOFS[choice]!;
@@ -414,7 +414,7 @@ law(
   },
 );
 
-law([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
+slowLaw([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
   'no repeated cell, sentence or description of a proof reveals a blank',
   (isLevels, choice) => {
     const { whole } = PROOFS[0]!;
