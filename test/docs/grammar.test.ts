@@ -5,7 +5,7 @@ import { textLine } from '../../src/support/input/lines.js';
 import { Reading } from '../../src/support/input/reading.js';
 import { sameview } from '../app/cli/sameview.js';
 import { ROOT } from '../folder.js';
-import { draws, law } from '../law.js';
+import { draws, law, slowTest } from '../law.js';
 import { guessesIn } from '../proof/statements/guessed.js';
 import { languageOf } from './ebnf.js';
 
@@ -56,7 +56,7 @@ async function canDefine(left: string): Promise<boolean> {
   return !(stdout + stderr).includes('format.syntax');
 }
 
-test.each([
+slowTest.each([
   ...['A', "γ''", 'A_j^i', 'A_{k,j}^m', 'A_{j,j}', 'A_0', 'A_{j,n-1}', 'A^{f+r-1}'].map(
     (left) => [left, true] as const,
   ),
@@ -89,6 +89,6 @@ test('the grammar has every statement that the manual and the examples show', ()
   expect(lines.filter((it) => !isLine(it))).toEqual([]);
 });
 
-test('none of those files needs a guess', async () => {
+slowTest('none of those files needs a guess', async () => {
   for (const text of shown) expect((await guessesIn(text)).guesses, text).toEqual([]);
 });

@@ -1,6 +1,10 @@
 import { expect } from 'vitest';
+import { IS_QUICK } from '../law.js';
 import { type ByCode, rowsOf, testRejections } from '../refusals.js';
 import { judged } from '../rejects/judged.js';
+
+/** The search for a fix takes most of the time, and does not affect the code or the location. */
+const HINTS = IS_QUICK ? ['--hints', 'few'] : [];
 
 /** By line: what stands there instead (with line breaks: more lines). */
 export type Slip = Readonly<Record<number, string>>;
@@ -18,7 +22,7 @@ export function slips(title: string, page: string, kind: keyof typeof EXITS, cas
     ([code, [what, at, slip, options = []]]) => [what, { slip, options }, code, at] as const,
   );
   testRejections(title, rows, async ({ slip, options }) => {
-    const verdict = await judged('-', options, pageWith(page, slip));
+    const verdict = await judged('-', [...options, ...HINTS], pageWith(page, slip));
     expect([verdict.kind, verdict.exit]).toEqual([kind, EXITS[kind]]);
     return 'code' in verdict ? verdict : undefined;
   });

@@ -5,7 +5,7 @@ import { formatNumbered, parseByzantineExecution } from '../../../src/model/nota
 import { readData, writeData } from '../../../src/topics/algorithms/algorithm/data-text.js';
 import { Recorder } from '../../../src/topics/algorithms/engine/runtime/recorder.js';
 import { unicodeText } from '../../any-text.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 
 const FRAGMENTS = [
   ...'01p*=:,[]{}()\'"\\ -@!%“’\n\ud800',
@@ -76,17 +76,20 @@ test('a process’s forged messages for one round may be written in several part
   );
 });
 
-law([noise], { numRuns: 4000 })('any text parses as a message or throws a SyntaxError', (text) => {
-  let message: unknown;
-  try {
-    message = readData(text);
-  } catch (error) {
-    return error instanceof SyntaxError;
-  }
-  return expect(readData(writeData(message))).toEqual(message);
-});
+slowLaw([noise], { numRuns: 4000 })(
+  'any text parses as a message or throws a SyntaxError',
+  (text) => {
+    let message: unknown;
+    try {
+      message = readData(text);
+    } catch (error) {
+      return error instanceof SyntaxError;
+    }
+    return expect(readData(writeData(message))).toEqual(message);
+  },
+);
 
-law([fc.constantFrom('', 'p0*', 'p0*1=', 'p0*1:p1='), noise], { numRuns: 4000 })(
+slowLaw([fc.constantFrom('', 'p0*', 'p0*1=', 'p0*1:p1='), noise], { numRuns: 4000 })(
   'any text parses as a Byzantine execution or gives an error at a column within the text',
   (start, rest) => {
     const text = `000 ${start}${rest}`;
@@ -99,7 +102,7 @@ law([fc.constantFrom('', 'p0*', 'p0*1=', 'p0*1:p1='), noise], { numRuns: 4000 })
 
 const MODEL = { n: 4, f: 4, rounds: 2, failures: 'send-omission', adversary: 'byzantine' } as const;
 
-law([anExecution])(
+slowLaw([anExecution])(
   'the record of the running execution, kept to report hangs, includes forged messages',
   (execution) => {
     const recorder = Recorder.sized(MODEL);

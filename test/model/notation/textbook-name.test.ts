@@ -7,6 +7,7 @@ import { excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
+import { slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 
 const write = writerIn(sharedFolder());
@@ -79,7 +80,7 @@ test.each([
   expect(exit).toBe(2);
 });
 
-test.each([
+slowTest.each([
   '-n 4 -f 2',
   '-n 3 -f 0',
   '-n 4 -f 2 -r 1',

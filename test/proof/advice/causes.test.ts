@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { CHECK_RESULT } from '../../../src/commands/check/result.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 import { PROOFS } from '../fix/drafts.js';
 
 async function hintFor(line: string, stdin = ''): Promise<string> {
@@ -28,12 +29,12 @@ test.each([
   expect(await hintFor(line)).toContain(words);
 });
 
-test('a definition with the index r is named as the cause', async () => {
+slowTest('a definition with the index r is named as the cause', async () => {
   const text = PROOFS['own names'].join('\n').replaceAll('k', 'r');
   expect(await hintFor('- --claim bound', text)).toContain('r is the number of rounds');
 });
 
-test('pieces that all hold are told which link they lack', async () => {
+slowTest('pieces that all hold are told which link they lack', async () => {
   expect(await hintFor('-', PROOFS.pieces.toSpliced(6, 1).join('\n'))).toMatch(
     /no statement gives 100 p1@1\S* ~ 110 p1@1/,
   );

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 import { gradeOf } from '../statements/guessed.js';
 import { outcomeOf } from '../statements/outcome.js';
 
@@ -32,7 +32,7 @@ law([pieces], options)('the links of a proof are a proof in any order', async (l
   expect((await checkChain(chunks, { gaps: 'reject' })).status).toBe('proof');
 });
 
-law([pieces], options)('a conclusion does not replace a missing piece', async (lines) => {
+slowLaw([pieces], options)('a conclusion does not replace a missing piece', async (lines) => {
   const text = ['n=4 f=1', ...lines.slice(1), '0000 ≈ 1111'].join('\n');
   expect(await outcomeOf(text)).toMatch(/^rejected claim\.gap .*no stated links connect/);
 });

@@ -5,6 +5,7 @@ import type { ProofAccepted } from '../../../src/kernel/proof/verdict.js';
 import { corollaryFor } from '../../../src/proof/lemmas/corollary.js';
 import { stepsFrom } from '../../../src/similarity/chain/chain.js';
 import { constructedChain } from '../../../src/similarity/generate/construction.js';
+import { slowTest } from '../../law.js';
 import { check, proofOf } from './read.js';
 
 const PROBLEMS = (['weak', 'unanimous', 'proposed', 'sender', 'commit'] as const).flatMap(
@@ -24,7 +25,7 @@ const SIZES = [
   { n: 4, f: 3, rounds: 3 },
 ];
 
-test.each(['crash', 'send-omission', 'receive-omission', 'general-omission'] as const)(
+slowTest.each(['crash', 'send-omission', 'receive-omission', 'general-omission'] as const)(
   'with %s, each corollary gives the verdict that walking its chain gives',
   async (failures) => {
     const models = SIZES.flatMap((size) =>

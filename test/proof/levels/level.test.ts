@@ -10,7 +10,7 @@ import { children } from '../../../src/similarity/chain/derivation.js';
 import { STRATEGIES } from '../../../src/similarity/generate/strategy.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 
 const { textbook, short } = STRATEGIES;
 const whole = new ProofLevel(textbook({ n: 5, f: 3, rounds: 3 }));
@@ -92,7 +92,7 @@ test.each([
 });
 
 describe('the levels of a flat chain', () => {
-  test.each([1, 2, 3])('are the textbook’s lemmas for its chain with f=%d', (f) => {
+  slowTest.each([1, 2, 3])('are the textbook’s lemmas for its chain with f=%d', (f) => {
     const chain = textbook({ n: f + 2, f, rounds: f });
     const outline = (of: Chain) =>
       within(new ProofLevel(of)).map((it) => `${it.from}–${it.to} ${levelTitle(it, {})}`);

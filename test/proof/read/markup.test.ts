@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { judgeChain } from '../../../src/proof/check/library.js';
 import { bytesOf } from '../../../src/support/input/bytes.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import { knownSpelling, spelled } from '../../spellings.js';
 
 const HEADER = 'sameview/chain 1\nn=4 f=2 rounds=1\n\n';
@@ -59,7 +59,7 @@ test('a table’s header may contain words that spell a sign elsewhere', async (
   expect((await sameview('check -', { stdin })).exit).toBe(0);
 });
 
-test.each([
+slowTest.each([
   ['1. ~p3 1111', '5:5: link.', 'a list marker was skipped'],
   ['| p3 | 1111 |', '5:3: link.', 'a Markdown table was read'],
   ['\\sim_{p_2} 1000 p_0@X', '5:21: format.syntax', 'LaTeX was read'],

@@ -4,7 +4,7 @@ import { describe, expect } from 'vitest';
 import { normalizeModel } from '../../../src/model/variant.js';
 import { chainSchema, executionSchema, headerSchema } from '../../../src/proof/read/schema.js';
 import { anyVariant, randomWalks } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 import type { Step } from '../../oracle/judge.js';
 import { aName, FORMATS, inOrder, read, written } from './reading.js';
 
@@ -56,7 +56,7 @@ law([chains, names], { numRuns: 100 })(
   },
 );
 
-law([chains, names], { numRuns: 100 })(
+slowLaw([chains, names], { numRuns: 100 })(
   'NDJSON output is a header and one execution per line, each matching its schema',
   (chain, named) => {
     const lines = written('ndjson', chain, named).toString().split('\n');

@@ -6,7 +6,7 @@ import { TextScanner } from '../../../src/proof/read/text-scanner.js';
 import { openInput } from '../../../src/support/input/input.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anyVariant, randomWalks } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { aName, damaged, inOrder, written } from './reading.js';
 
 /** Mostly valid numbers, and those at which a scanner might go wrong. */
@@ -80,9 +80,12 @@ const sinks = fc.constantFrom(
   { continueAfterError: undefined },
 );
 
-law([fc.oneof(odd, odd, usual, damaged(usual)), fc.constantFrom(70, 150, 9999), fc.nat(9), sinks], {
-  numRuns: draws(2000),
-})(
+slowLaw(
+  [fc.oneof(odd, odd, usual, damaged(usual)), fc.constantFrom(70, 150, 9999), fc.nat(9), sinks],
+  {
+    numRuns: draws(2000),
+  },
+)(
   'reading any input gives the same result with and without the fast scanner, errors included',
   async (...given) => {
     expect(await told(...given, true)).toEqual(await told(...given, false));
@@ -96,18 +99,21 @@ test('the fast scanner reads the new crash, not a cached one, from a reused buff
   expect(await told(bytes, 60, 0, {}, true)).toEqual(await told(bytes, 60, 0, {}, false));
 });
 
-law([randomWalks(anyVariant)])('the scanner reads every link that the writer writes', (chain) => {
-  const steps = chain.steps.map(({ execution }) => ({ execution, witness: undefined }));
-  const scanner = new TextScanner(chain.model.n, 0);
-  const bytes = written('chain', { ...chain, steps });
-  let end = bytes.indexOf('\n~');
-  for (const { execution } of steps.slice(1)) {
-    const start = end + 1;
-    end = bytes.indexOf('\n', start);
-    expect(scanner.scan(bytes, start)).toBe(end);
-    expect(scanner.execution).toEqual(inOrder(execution));
-  }
-});
+slowLaw([randomWalks(anyVariant)])(
+  'the scanner reads every link that the writer writes',
+  (chain) => {
+    const steps = chain.steps.map(({ execution }) => ({ execution, witness: undefined }));
+    const scanner = new TextScanner(chain.model.n, 0);
+    const bytes = written('chain', { ...chain, steps });
+    let end = bytes.indexOf('\n~');
+    for (const { execution } of steps.slice(1)) {
+      const start = end + 1;
+      end = bytes.indexOf('\n', start);
+      expect(scanner.scan(bytes, start)).toBe(end);
+      expect(scanner.execution).toEqual(inOrder(execution));
+    }
+  },
+);
 
 test.each([
   [40, '-f 3 --from 99999'],

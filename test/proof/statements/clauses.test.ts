@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import { instancesIn, outcomeOf } from './outcome.js';
 
 /** This is false for k=2, and only for that value. */
@@ -89,7 +89,7 @@ test('a ρ that ends a wrapped line right after the sign is a witness', async ()
   expect(await outcomeOf('000 ~ρ2\n000 p0@1-p1')).toMatch(/^unfinished/);
 });
 
-test('a verdict does not say that an undecided statement holds', async () => {
+slowTest('a verdict does not say that an undecided statement holds', async () => {
   const stdin = 'n=7 f=3 rounds=4 failures=general-omission\nα^0 ≈ α^1\nα^i ~ α^i p0!r:p1\n';
   expect((await sameview('check -', { stdin })).stdout).toMatch(
     /^accepted: no statement was found/,

@@ -53,7 +53,7 @@ test.each([
   expect(await guessesIn(text)).toEqual({ status: 'proof', guesses: [] });
 });
 
-test('a guess is shown in the output, the JSON and the editor', async () => {
+slowTest('a guess is shown in the output, the JSON and the editor', async () => {
   const stdin = `sameview/chain 1\nn=4 f=1\n${BORROWING}\n`;
   const assumed = expect.stringContaining('the clause on line 4 was applied');
   const { exit, stdout, stderr } = await sameview('check -', { stdin });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw, slowTest } from '../../law.js';
 import { judged } from '../../oracle/statements.js';
 import { gradeOf, guessesIn } from './guessed.js';
 import {
@@ -19,7 +19,7 @@ const options = { numRuns: draws(400) };
 const isProof = (all: readonly Meant[]) => judged(SETTING, all.map(forOracle)) === 'proof';
 const isFalse = (one: Meant) => judged(SETTING, [forOracle(one)]) === 'false';
 
-law([fc.noBias(meaning).filter(isProof), fc.noBias(styles)], options)(
+slowLaw([fc.noBias(meaning).filter(isProof), fc.noBias(styles)], options)(
   'in any layout, a true proof gets its points, or stays open for a guess or for its syntax',
   async (statements, style) => {
     const text = `n=4 f=1${laidOut(statements, style)}`;
@@ -35,7 +35,7 @@ test('a proof stays open if its clause is misplaced and also counts down', async
   expect((await gradeOf(text)).status).toBe('open');
 });
 
-test.each([
+slowTest.each([
   'α_{j-1}^i ~ α_j^i\nfor all i, j ≥ n-1\n  α_j^i ≈ β_j^i\nβ_{j-1}^i ~ β_j^i',
   'α_{j-1}^i ~ α_j^i\nβ_{j-1}^i ~ β_j^i for all i, j ≥ 1\n\nfor j = n-1\n\nα_j^i ≈ β_j^i',
 ])('%j stays open for its misplaced clause and its shared bound', async (text) => {
@@ -47,7 +47,7 @@ test.each(['0, …, 1', '0, 1'])('the list %s of a neighbour excuses nothing', a
   expect((await gradeOf(text)).status).toBe('wrong');
 });
 
-law([fc.noBias(meaning).filter((it) => it.some(isFalse)), fc.noBias(styles)], options)(
+slowLaw([fc.noBias(meaning).filter((it) => it.some(isFalse)), fc.noBias(styles)], options)(
   'in any layout, a false statement is rejected or gets a note at its line',
   async (statements, style) => {
     const text = `n=4 f=1${laidOut(statements, style)}`;
@@ -66,7 +66,7 @@ test.each([
   expect(await guessesIn(['n=4 f=1', ...lines].join('\n'))).toMatchObject(outcome);
 });
 
-law([fc.noBias(meaning).filter(isProof)], options)(
+slowLaw([fc.noBias(meaning).filter(isProof)], options)(
   'a true proof with each clause on its own statement’s line is accepted without a guess',
   async (statements) => {
     const text = statements.map(forOracle).join('\n');

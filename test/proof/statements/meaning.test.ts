@@ -45,7 +45,7 @@ describe('a ≈', () => {
   });
 });
 
-test.each([
+slowTest.each([
   'α_j^i ≈ α_k^i ≈ β_l^i ≈ β_m^i',
   'α_j^i ≈ β_k^l',
   'α_j^i ≈ β_k^i\nα_j^i ≈ α_k^i for j ≠ k',
@@ -70,7 +70,7 @@ test.each([
 describe('an ellipsis over a family', () => {
   const LINE = 'α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
 
-  test('finishes the proof in one line, for every n from 3 to 20', async () => {
+  slowTest('finishes the proof in one line, for every n from 3 to 20', async () => {
     const { stdout } = await check('-n 3..20 -f 1 --claim bound', LINE);
     expect(stdout).toContain('a proof for each n from 3 to 20, with 15 to 780 links');
   });
@@ -117,7 +117,7 @@ describe('the ends of the chain', () => {
     expect(await outcomeOf(text)).toContain(outcome);
   });
 
-  test('are the required ones, in which α is the built-in one', async () => {
+  slowTest('are the required ones, in which α is the built-in one', async () => {
     const text = lines('A_j^i := α_j^i', 'α^i := 111', 'A_j^i ~ A_{j+1}^i');
     const { exit, stdout } = await check('-n 3 -f 1 --from α_2^1 --to α^1 --json', text);
     expect({ exit, ...JSON.parse(stdout) }).toMatchObject({ exit: 0, links: 2 });
@@ -137,7 +137,7 @@ describe('the ends of the chain', () => {
 });
 
 describe('check', () => {
-  test('says where statements break off', async () => {
+  slowTest('says where statements break off', async () => {
     const text = lines('n=3 f=1', ALPHAS, BETAS, `${FLIP} for i ≠ 1`);
     const sentence = /as far as α_2\^1; α_2\^1 ~ β_2\^1 would be line 4 for i=1, but .* the clause/;
     const [plain, strict] = [await check('', text), await check('--claim bound', text)];
@@ -146,7 +146,7 @@ describe('check', () => {
       expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(sentence);
   });
 
-  test('reports a line once with --all, and counts its false instances', async () => {
+  slowTest('reports a line once with --all, and counts its false instances', async () => {
     const text = lines('α_j^i ~ α_k^i', FLIP, 'α^i ~ α^{i+1}');
     const { exit, stdout, stderr } = await check('-n 3 -f 1 --all', text);
     expect(exit).toBe(1);
@@ -172,7 +172,7 @@ const omissions = (sign: string): readonly string[] => [
   `C_k p_k${sign}1 ~ C_{k+1} p_k${sign}1`,
 ];
 
-test.each([
+slowTest.each([
   ['n=3 f=1', CRASHES],
   ['n=4 f=1 failures=one-per-round', CRASHES],
   ['n=3 f=1 failures=send-omission', omissions('!')],

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { literal } from '../../../src/proof/read/literals.js';
 import { ByteWriter } from '../../../src/proof/write/byte-writer.js';
 import { unicodeText } from '../../any-text.js';
-import { law } from '../../law.js';
+import { slowLaw } from '../../law.js';
 
 /** Few texts are long: they take much more time than all others together. */
 const anyText = fc.oneof(
@@ -29,7 +29,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.constant({ kind: 'take' as const }),
 );
 
-law([fc.array(operation, { maxLength: 40 })], { numRuns: 500 })(
+slowLaw([fc.array(operation, { maxLength: 40 })], { numRuns: 500 })(
   'take() returns exactly the bytes written, and the next take() does not overwrite them',
   (operations) => {
     const draft = new ByteWriter();

@@ -12,7 +12,7 @@ import { short } from '../../../src/similarity/generate/short/short.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anyVariant, randomWalks } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 import { inOrder, written } from '../read/reading.js';
 
 function linesOf(executions: readonly Execution[]): string[] {
@@ -74,7 +74,9 @@ const CHAINS: readonly (readonly [string, Chain])[] = [
   ],
 ];
 
-law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)], { numRuns: draws(100) })(
+slowLaw([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)], {
+  numRuns: draws(100),
+})(
   'an execution’s full name is recovered from the comments in any part of a generated chain',
   async ([options, chain], start, skipped) => {
     const last = length(chain.derivation);

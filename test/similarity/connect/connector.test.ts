@@ -76,7 +76,7 @@ test('a deadline adds links, so neither the construction nor the search rules ou
   expect(runToEnd(new Connector(model).connect(x('000'), x('111'))).kind).toBe('undecided');
 });
 
-test.each<Model>([
+slowTest.each<Model>([
   { n: 4, f: 1, rounds: 1 },
   { n: 4, f: 2, rounds: 2 },
   ...largest({ n: 5, f: 2, rounds: 2 }),
@@ -187,7 +187,7 @@ law([pairs(fc.constant(MANY_ROUNDS)), fc.bigInt(0n, 1000n)], { numRuns: draws(20
   },
 );
 
-test('with one crash per round, a small model gets a shortest chain', () => {
+slowTest('with one crash per round, a small model gets a shortest chain', () => {
   const connector = new Connector({ n: 4, f: 2, rounds: 2, failures: 'one-per-round' });
   const ends = [x('0000'), x('1111')] as const;
   const connection = runToEnd(connector.connect(...ends));

@@ -8,7 +8,7 @@ import { length } from '../../../src/similarity/chain/derivation.js';
 import { onePerRound } from '../../../src/similarity/generate/one-per-round.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { check, expectLinksFrom } from '../../kernel/chain/judged.js';
-import { largest, law } from '../../law.js';
+import { largest, law, slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable } from '../chain/sizes.js';
 
@@ -123,7 +123,7 @@ describe.each(SIZES)('the textbook chain for n=%i, f=%i, %i rounds', (n, f, roun
   });
 });
 
-test('with one crash per round, sampled links of the chain for n=30, f=28 are valid', () => {
+slowTest('with one crash per round, sampled links of the chain for n=30, f=28 are valid', () => {
   const model = { n: 30, f: 28, rounds: 28, failures: 'one-per-round' } as const;
   const chain = textbook(model);
   for (let part = 1n; part < 40n; part++) {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 
 /** A chain whose last link is wrong, so that a place is told, too. */
 const CHAIN = `sameview/chain 1
@@ -69,7 +69,7 @@ test.each(Object.keys(CHANGES).slice(2))('--strict rejects a chain %s', async (n
   expect((await sameview('check - --strict', { stdin })).exit).toBe(2);
 });
 
-test.each([
+slowTest.each([
   ['in a code fence', `\`\`\`text\n${CHAIN}\`\`\`\n`],
   ['below a title', `Sheet 3, exercise 1\nAda, 1234567\n\n${CHAIN}`],
   ['in a quoted email', CHAIN.replaceAll(/^/gm, '> ')],
@@ -179,7 +179,7 @@ function linesOf(json: string): unknown {
   return JSON.parse(json).line;
 }
 
-test('a JSON document may be inside a code fence', async () => {
+slowTest('a JSON document may be inside a code fence', async () => {
   const { stdout: json } = await sameview('generate -n 3 -f 1 --format json');
   const stdin = `\n\`\`\`json\n${json}\`\`\`\n`;
   const [{ exit, stderr }, strict] = await Promise.all([
@@ -197,10 +197,9 @@ test('the argument “000 P0@1–p2” is read as the execution 000 p0@1-p2', as
   expect(written).toEqual(meant);
 });
 
-law([fc.shuffledSubarray(Object.keys(CHANGES).slice(7), { minLength: 2 })], { numRuns: draws(60) })(
-  'a chain with several typographic variations at once gets the same verdict',
-  async (names) => {
-    const stdin = names.reduce((text, name) => String(CHANGES[name]!(text)), CHAIN);
-    expect(await check(stdin)).toMatchObject({ exit: EXIT, stdout: VERDICT });
-  },
-);
+slowLaw([fc.shuffledSubarray(Object.keys(CHANGES).slice(7), { minLength: 2 })], {
+  numRuns: draws(60),
+})('a chain with several typographic variations at once gets the same verdict', async (names) => {
+  const stdin = names.reduce((text, name) => String(CHANGES[name]!(text)), CHAIN);
+  expect(await check(stdin)).toMatchObject({ exit: EXIT, stdout: VERDICT });
+});

@@ -6,7 +6,7 @@ import { sameview } from '../../../src/app/cli/index.js';
 import { hover } from '../../../src/app/language-server/hover.js';
 import { completeWitness } from '../../../src/app/language-server/witness-edits.js';
 import { choicesIn } from '../../../src/topics/teaching/grading/mark-form.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 
 const up = (text: string) => text.replace(/\bp(\d)/g, (_, digit) => `p${Number(digit) + 1}`);
 const HEAD = 'sameview/chain 1\nn=3 f=1 rounds=1';
@@ -30,7 +30,7 @@ test('a chain numbered from p1 gets a fix that numbers its links from p1', async
   expect(numbered).toBe(usual);
 });
 
-law([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')], {
+slowLaw([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')], {
   numRuns: draws(100),
 })(
   'a chain numbered from p1 gets the same output, with the processes numbered from p1',

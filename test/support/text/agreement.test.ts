@@ -14,7 +14,7 @@ import {
   propagationSentences,
 } from '../../../src/similarity/link/reason-sentences.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import { disagreements } from './agreement.js';
 
 test.each([
@@ -60,7 +60,7 @@ describe('verbs and nouns agree with their number', () => {
     expect(sentences.flatMap(disagreements)).toEqual([]);
   });
 
-  test('in command output in the docs, the scenarios and the error snapshots', async () => {
+  slowTest('in command output in the docs, the scenarios and the error snapshots', async () => {
     const files = await Promise.all(
       ['docs', 'scenarios', 'test'].map(async (folder) =>
         (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`),

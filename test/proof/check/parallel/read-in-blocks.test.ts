@@ -12,7 +12,7 @@ import type { ChainRequirements } from '../../../../src/proof/requirements/requi
 import type { Invalid } from '../../../../src/support/input/diagnostic.js';
 import { type Input, openInput } from '../../../../src/support/input/input.js';
 import { sameview } from '../../../app/cli/sameview.js';
-import { draws, law } from '../../../law.js';
+import { draws, slowLaw } from '../../../law.js';
 import { x } from '../../../notation.js';
 import { damaged } from '../../read/reading.js';
 import { localPool } from './pool.js';
@@ -95,7 +95,7 @@ function* chunksOf(bytes: Buffer) {
   for (let at = 0; at < bytes.length; at += 333) yield bytes.subarray(at, at + 333);
 }
 
-law(
+slowLaw(
   [
     fc.oneof({ weight: 4, arbitrary: edited }, damaged(edited)),
     anyRequirements,

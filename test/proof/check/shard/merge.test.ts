@@ -8,7 +8,7 @@ import type { ShardResult } from '../../../../src/proof/check/shard/shard.js';
 import { stepsFrom } from '../../../../src/similarity/chain/chain.js';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { check } from '../../../kernel/chain/judged.js';
-import { draws, law } from '../../../law.js';
+import { draws, law, slowLaw } from '../../../law.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';
 import { provable } from '../../../similarity/chain/sizes.js';
 import { type Fields, fieldsOf, filed, forged, resultsOf, TOOL } from './results.js';
@@ -79,7 +79,7 @@ function isAccepted(texts: readonly string[]): boolean {
   return shards.length === texts.length && merge(shards, 'bound').kind === 'accepted';
 }
 
-law(
+slowLaw(
   [
     fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
     fc.integer({ min: 2, max: 5 }),
@@ -113,7 +113,7 @@ law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 }
   },
 );
 
-law([fc.constantFrom(...provable(4)), fc.nat()])(
+slowLaw([fc.constantFrom(...provable(4)), fc.nat()])(
   'a truncated shard result is rejected',
   async (model, where) => {
     const text = formatResult(resultsOf(model, 1)[0]!).trimEnd();
