@@ -10,6 +10,7 @@ import type { FoundScenario } from './found.js';
 import type { CommandReport } from './pipeline.js';
 import { commentsExpecting } from './proof-scenario.js';
 import type { ScenarioOutcome } from './replay.js';
+import type { ReplayedScenario } from './replay-all.js';
 import type { Scenario } from './scenario.js';
 
 /** Why a scenario has failed. The terminal and every reporter show these same parts. */
@@ -31,19 +32,17 @@ interface FailureCause {
 }
 
 /** A scenario fails if its result differs from the expected one, and it is not updated. */
-export function isFailure({ differences, update }: ScenarioOutcome): boolean {
-  return differences.length > 0 && !update;
+export function isFailure({ outcome, update }: ReplayedScenario): boolean {
+  return outcome.differences.length > 0 && !update;
 }
 
 /** Explains why a scenario has failed. Returns undefined if it has not. */
-export function failureOf(
-  found: FoundScenario,
-  outcome: ScenarioOutcome,
-): ScenarioFailure | undefined {
-  if (!isFailure(outcome)) {
+export function failureOf(replayed: ReplayedScenario): ScenarioFailure | undefined {
+  if (!isFailure(replayed)) {
     return undefined;
   }
 
+  const { found, outcome } = replayed;
   const cause = causeOf(found, outcome.result?.reports ?? []);
   const differences = cause ? withoutRepeatedCause(outcome.differences) : outcome.differences;
   return {
@@ -127,16 +126,17 @@ function withoutRepeatedCause(
 const PART_HINT = 'if this is only a part of a proof, add the line: # options: --claim similar';
 
 function adviceForProof(
-  { run, expect, expectedOnLine }: Scenario,
+  scenario: Scenario,
   { result, differences }: ScenarioOutcome,
 ): readonly string[] {
+  const { expect, expectedOnLine } = scenario;
   const report = result?.reports[0];
   const hasChangedFact = differences.some(({ kind }) => kind === 'fact');
   if (!expectedOnLine || !report || !hasChangedFact) {
     return [];
   }
 
-  const comments = commentsExpecting(report, run).map((comment) => `"${comment}"`);
+  const comments = commentsExpecting(report, scenario).map((comment) => `"${comment}"`);
   if (comments.length === 0) {
     return [];
   }

@@ -36,7 +36,7 @@ export interface BrokenScenario {
 /** A proof without an expectation, or a file such as `a.chain.txt`, that no scenario checks. */
 export interface UncheckedFile {
   readonly path: string;
-  readonly kind: 'proof' | 'wrong-extension';
+  readonly format: 'proof' | 'wrong-extension';
 }
 
 /** Whether the scenario comes with sameview, and so says nothing about the user's own files. */

@@ -1,11 +1,14 @@
 import { resolve } from 'node:path';
 import { commandsOf } from './command-line.js';
 import { differences, type ResultDifference } from './differences.js';
-import type { ExpectedResult } from './expectation.js';
+import { mayExpectOldSketch } from './earlier-releases.js';
 import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
 import { type PipelineResult, PipelineStopped } from './pipeline.js';
-import { isJsonScenario, type Scenario } from './scenario.js';
+import type { Scenario } from './scenario.js';
 import type { ScenarioWorker } from './worker.js';
+
+/** The time limit of a scenario, in seconds. */
+export const DEFAULT_TIMEOUT = 120;
 
 /** What happened when a scenario was replayed. */
 export interface ScenarioOutcome {
@@ -15,8 +18,6 @@ export interface ScenarioOutcome {
   readonly result?: PipelineResult;
   /** True if the result is only the expected one when every ellipsis is read as a gap. */
   readonly needsOldEllipses?: boolean;
-  /** What the scenario expects after `--update`, so that the differences are gone. */
-  readonly update?: ExpectedResult | undefined;
   readonly seconds: number;
 }
 
@@ -57,20 +58,13 @@ async function runAndCompare(
   const result = await run(scenario, permissions, supervision);
   const changes = differences(result, scenario.expect);
 
-  // Before version 1.6, every ellipsis was a gap. A sketch that was recorded then may be a proof
-  // now, so it gets a second try under the old rule.
-  if (changes.length > 0 && result.exit === 0 && isRecordedSketch(scenario)) {
+  if (changes.length > 0 && result.exit === 0 && mayExpectOldSketch(scenario)) {
     const oldResult = await run(scenario, { ...permissions, ellipsesAreGaps: true }, supervision);
     if (differences(oldResult, scenario.expect).length === 0) {
       return { differences: [], result, needsOldEllipses: true };
     }
   }
   return { differences: changes, result, needsOldEllipses: false };
-}
-
-/** The word may be anywhere in the expectation: in the facts, in the JSON or in a text. */
-function isRecordedSketch(scenario: Scenario): boolean {
-  return isJsonScenario(scenario) && JSON.stringify(scenario.expect).includes('sketch');
 }
 
 /** Runs the scenario's commands in its directory, which is its folder unless it names another. */

@@ -3,27 +3,27 @@ import { PLAIN } from '../../src/report/style.js';
 import { scenariosAnswer } from '../../src/scenario/answer.js';
 import type { ScenarioSearch } from '../../src/scenario/found.js';
 import { scenarioText } from '../../src/scenario/listing.js';
-import type { ScenarioOutcome } from '../../src/scenario/replay.js';
-import type { ReplayOptions } from '../../src/scenario/replay-all.js';
+import type { ReplayedScenario, ReplayOptions } from '../../src/scenario/replay-all.js';
 import { resultOf } from './results.js';
 
 const scenario = { title: 'T', run: 'check a', expect: { exit: 0 } };
 const found = { name: 'a', folder: 'a', manifest: 'a/scenario.json', isTrusted: false, scenario };
 const diagnostic = { code: 'claim.unproven', at: undefined, message: '' } as const;
 
-const passed = { differences: [], result: resultOf({}), seconds: 0 };
-const failed = { ...passed, differences: [{ kind: 'other', message: 'changed' }] } as const;
+const outcome = { differences: [], result: resultOf({}), seconds: 0 };
+const passed = { found, outcome, warnings: [] };
+const differences = [{ kind: 'other', message: 'changed' }] as const;
+const failed = { ...passed, outcome: { ...outcome, differences } };
 const updated = { ...failed, update: { exit: 1 } };
 const broken = [{ manifest: 'b/scenario.json', diagnostic }];
 const warnings = [{ source: 'a', ...diagnostic }];
 
 function answerFor(
-  outcomes: readonly ScenarioOutcome[],
+  replayed: readonly ReplayedScenario[],
   { broken = [], warnings = [], ...options }: Partial<ScenarioSearch & ReplayOptions>,
 ) {
-  const replayed = outcomes.map((outcome) => ({ found, outcome, warnings: [] }));
   const search = {
-    found: outcomes.map(() => found),
+    found: replayed.map(() => found),
     broken,
     forgiven: [],
     unchecked: [],
@@ -49,8 +49,8 @@ test.each([
   ],
 ] as const)(
   'the last line "%s", the outcome "%s" and the report agree',
-  (line, outcome, outcomes, rest) => {
-    const answer = answerFor(outcomes, rest);
+  (line, outcome, replayed, rest) => {
+    const answer = answerFor(replayed, rest);
     expect(answer.outcome).toBe(outcome);
     expect(
       String(answer.text!({ style: PLAIN }))
@@ -82,6 +82,6 @@ test.each([
   ['ok    a  T (0.0 s)\n', passed],
   ['FAIL  a  T (0.0 s)\n      changed\n', failed],
   ['new   a  T [expects a rejection] (0.0 s)\n      changed\n', updated],
-])('a scenario’s own lines are %j', (text, outcome) => {
-  expect(scenarioText(found, outcome, 1, PLAIN)).toBe(text);
+])('a scenario’s own lines are %j', (text, replayed) => {
+  expect(scenarioText(replayed, 1, PLAIN)).toBe(text);
 });

@@ -1,12 +1,21 @@
 import { expect, test } from 'vitest';
 import type { Warning } from '../../src/report/warning.js';
+import type { ExpectedResult } from '../../src/scenario/expectation.js';
 import type { ScenarioOutcome } from '../../src/scenario/replay.js';
 import { scenarioWarnings } from '../../src/scenario/warnings.js';
 import { PROOF, REJECTED, resultOf, SKETCH, UNFINISHED } from './results.js';
 
-function codesOf(run: string, expected: object, outcome: Partial<ScenarioOutcome>) {
+function codesOf(
+  run: string,
+  expected: object,
+  { update, ...outcome }: Partial<ScenarioOutcome> & { update?: ExpectedResult },
+) {
   const scenario = { title: '', run, expect: { exit: 0, ...expected } };
-  const warnings = scenarioWarnings({ manifest: 'a', scenario }, { differences: [], ...outcome });
+  const warnings = scenarioWarnings(
+    { manifest: 'a', scenario },
+    { differences: [], ...outcome },
+    update,
+  );
   return warnings.map((it) => it.code);
 }
 
