@@ -19,22 +19,25 @@ export interface Answers {
   readonly attachments: readonly CommandAnswer[];
 }
 
+/** A command that commander has parsed, and that is ready to run. */
+export interface Action {
+  readonly command: CommandUnknownOpts;
+  /** Selects the facts that a scenario records. */
+  readonly result: ResultOf;
+  readonly reply: () => Reply | Promise<Reply>;
+}
+
 /**
- * Runs a command that commander has parsed, between the checks that all commands share.
- * @param result selects the facts that a scenario records
+ * Runs a command, between the checks that all commands share.
  * @throws CommandError
  */
-export async function runAction(
-  context: ProgramContext,
-  command: CommandUnknownOpts,
-  result: ResultOf,
-  action: () => Reply | Promise<Reply>,
-): Promise<Answers> {
+export async function runAction(context: ProgramContext, action: Action): Promise<Answers> {
+  const { command, result } = action;
   const rules = await checkOptions(command, context.files);
   context.setOptionRules(rules);
   await checkExtension(context, command);
 
-  const reply = await action();
+  const reply = await action.reply();
   const attachments = attachmentsOf(reply).map((attached) => commandAnswer(command, attached));
   const main = { ...commandAnswer(command, reply), result, paths: pathsOf(command) };
 

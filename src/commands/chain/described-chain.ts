@@ -20,7 +20,7 @@ import type { InputFile } from '../framework/input/input.js';
 import type { ModelOptions } from '../model/model-of.js';
 import { assertTextbookAnswers, type QuestionOptions } from '../model/question.js';
 import { modelRequirements } from '../options/requirements.js';
-import { checkProof, proofModel } from '../proof/check-proof.js';
+import { checkLemmas, proofModel } from '../proof/check-lemmas.js';
 import type { ProofFile } from '../proof/find-proof.js';
 
 /** A valid chain without gaps, and the status of the file that describes it. */
@@ -68,7 +68,7 @@ async function expandProof(
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const model = await proofModel(context, read.model, options, name);
   assertExpandable(model);
-  const result = await checkProof(context, read, model);
+  const result = await checkLemmas(context, read, model);
   const first = options.first ?? (input.reading.first || undefined);
   if (result.kind !== 'accepted') {
     const { diagnostic, details } = result;

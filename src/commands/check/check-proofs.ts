@@ -20,7 +20,7 @@ export async function checkProofs(
   const request = requestOf(options);
   const inputs = await listInputs(context, operands);
 
-  const answers = await checkInputs(context, inputs, request);
+  const answers = await checkInputs(context, inputs.paths, request);
 
   return combinedAnswer(context, answers, inputs, request);
 }
@@ -49,13 +49,13 @@ async function listInputs(context: Context, operands: readonly string[]): Promis
 
 async function checkInputs(
   context: Context,
-  { paths }: CheckInputs,
+  paths: readonly string[],
   request: CheckRequest,
 ): Promise<readonly CheckedProofs[]> {
-  const { requirement, settings, range, sharding } = request;
-  if (sharding) {
+  const { requirement, settings, range } = request;
+  if (requirement.isForMerge) {
     const { checkShard } = await import('./shard/check-shard.js');
-    const answer = await checkShard(context, paths, request, sharding);
+    const answer = await checkShard(context, paths, request);
     return [{ ...answer, reports: [answer.data] }];
   }
   if (range?.omission) {
@@ -64,11 +64,7 @@ async function checkInputs(
 
   const answers: CheckedProofs[] = [];
   for (const path of paths.length > 0 ? paths : [undefined]) {
-    if (path !== undefined) {
-      context.assertApplicable('file');
-    }
     const proof = await findProof(context, 'check', path, requirement, paths);
-
     if (range) {
       const { checkSizes } = await import('./check-sizes.js');
       answers.push(await checkSizes(context, proof, request, range));

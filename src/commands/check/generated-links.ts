@@ -4,7 +4,9 @@ import type { CheckPool, StretchTask } from '../../proof/check/parallel/task.js'
 import type { Similar } from '../../proof/check/shard/shard.js';
 import { StretchCheck } from '../../proof/check/shard/stretch-check.js';
 import type { Chain } from '../../similarity/chain/chain.js';
-import type { TaskDescription } from '../../support/work.js';
+import type { AsyncWork } from '../../support/work.js';
+import type { System } from '../framework/host/context.js';
+import { perform } from '../framework/host/perform.js';
 
 /** The amount of work between checks of the clock and signals, measured as links × n². */
 const BATCH_WORK = 1 << 18;
@@ -20,6 +22,14 @@ const MIN_TASKS = 4n;
 
 /** Maximum time to wait for the pool at once, in milliseconds, so that Ctrl-C is not delayed. */
 const MAX_WAIT = 20;
+
+/** Saves the progress at the start, every so many `seconds`, on an interrupt and at the end. */
+interface Checkpoints {
+  readonly save: (progress: Similar) => Promise<void>;
+  readonly seconds: number;
+}
+
+const NO_CHECKPOINTS: Checkpoints = { save: async () => undefined, seconds: Infinity };
 
 /** Checks a range of a generated chain, starting on this thread and moving to a pool if long. */
 export class GeneratedLinks {
@@ -54,9 +64,41 @@ export class GeneratedLinks {
     return this.#check.left;
   }
 
-  /** What a progress line says about the remaining work. */
-  get task(): TaskDescription {
-    return { doing: 'checked', unit: 'links', total: Number(this.remaining) };
+  /** Checks the remaining links, shows the progress, and then stops any threads. */
+  async checkAll(system: System, checkpoints?: Checkpoints): Promise<Similar | Rejected> {
+    const task = { doing: 'checked', unit: 'links', total: Number(this.remaining) };
+    try {
+      return await perform(system, task, this.#batches(checkpoints));
+    } finally {
+      await this.#pool?.close();
+    }
+  }
+
+  /** Yields the number of checked links after each batch. */
+  async *#batches({ save, seconds }: Checkpoints = NO_CHECKPOINTS): AsyncWork<Similar | Rejected> {
+    const total = this.remaining;
+    await save(this.known);
+    let savedAt = Date.now();
+
+    while (this.remaining > 0n) {
+      const rejected = await this.advance();
+      if (rejected) {
+        return rejected;
+      }
+      if (this.remaining > 0n && Date.now() - savedAt >= 1000 * seconds) {
+        await save(this.known);
+        savedAt = Date.now();
+      }
+      try {
+        yield Number(total - this.remaining);
+      } catch (interrupt) {
+        await save(this.known);
+        throw interrupt;
+      }
+    }
+
+    await save(this.known);
+    return this.known;
   }
 
   /** Checks the next batch of links, or waits briefly for the pool to do so. */
@@ -80,10 +122,6 @@ export class GeneratedLinks {
       this.#check = new SplitStretchCheck(this.#stretch, check.known, this.#pool, size);
     }
     return undefined;
-  }
-
-  async close(): Promise<void> {
-    await this.#pool?.close();
   }
 
   async #poll(check: SplitStretchCheck): Promise<Rejected | undefined> {

@@ -39,7 +39,8 @@ export function questionIn(options: QuestionFields): ProblemQuestion {
 export interface ChainQuestion extends QuestionOptions {
   readonly failures?: string | undefined;
   readonly shard?: unknown;
-  readonly result?: string | undefined;
+  /** Whether the verdict is saved for `merge`, even if it is about a whole chain. */
+  readonly isForMerge?: boolean;
 }
 
 /**
@@ -47,11 +48,11 @@ export interface ChainQuestion extends QuestionOptions {
  * @throws CommandError if no chain answers the question
  */
 export function requiredProblem(options: ChainQuestion): AgreementProblem | undefined {
-  const { question, failures, shard, result } = options;
+  const { question, failures, shard, isForMerge } = options;
   // A Byzantine process can crash, but its decisions do not count, as these links would need.
   if (question.isByzantine && (question.problem.uniform || question.problem.deadline))
     throw unanswered(question, 'a chain for Byzantine failures');
-  const isShard = (shard ?? result) !== undefined;
+  const isShard = shard !== undefined || isForMerge;
   if (!isShard && failures !== 'clean-crash') return statedProblem(question);
   assertTextbookAnswers(question, isShard ? 'shards' : 'a chain for clean crashes');
   return undefined;

@@ -9,6 +9,8 @@ import { asPieces } from './pieces.js';
 export interface ChainAdvice {
   /** The check whose faults are explained. For a chain in pieces, it has read them separately. */
   readonly shown: RejectedChain;
+  /** Whether the text is several chains that do not join. */
+  readonly isInPieces: boolean;
   /** One for each of those faults, with processes numbered as in the text. */
   readonly diagnostics: readonly [Diagnostic, ...Diagnostic[]];
   /** Whether the first hint names a cause, and is not just the usual one for its error. */
@@ -17,10 +19,12 @@ export interface ChainAdvice {
 
 /** Explains a rejected chain. This takes little time, because it tries no fixes. */
 export async function adviseOn(checked: RejectedChain, hints: Hints = 'all'): Promise<ChainAdvice> {
-  const shown = (await asPieces(checked)) ?? checked;
+  const pieces = await asPieces(checked);
+  const shown = pieces ?? checked;
+  const isInPieces = pieces !== undefined;
   const causes = hints === 'all' ? causesOf(shown) : [];
   const asWritten =
-    shown !== checked &&
+    isInPieces &&
     explainFaults(checked.faulty, checked.requirements, 'few').map(({ code, at }) => ({
       code,
       at,
@@ -32,7 +36,7 @@ export async function adviseOn(checked: RejectedChain, hints: Hints = 'all'): Pr
       ...(asWritten && { asWritten: i === 0 ? asWritten : [] }),
     }),
   );
-  return { shown, diagnostics: [first!, ...others], hasCause: causes[0] !== undefined };
+  return { shown, isInPieces, diagnostics: [first!, ...others], hasCause: causes[0] !== undefined };
 }
 
 /** The diagnostic with this index, which gets a fix if the search finds one. */

@@ -7,12 +7,20 @@ import { suppliedModel } from '../requirements/requirements.js';
 import type { ChainCheckOptions } from './options.js';
 import { type ReadChain, readAndCheck } from './read-and-check.js';
 
+/** Returns the options to check a text with. If it states another n, this takes a trial check. */
+export async function tryResizing(
+  preview: ChainPreview,
+  requested: ChainCheckOptions,
+): Promise<ChainCheckOptions> {
+  return (await fitsRequiredSize(preview, requested)) ? requested : withoutResizing(requested);
+}
+
 /**
  * Whether the required n should replace a different n in the text's model line. It should if the
  * executions fit any n, as in `α^0 ≈ α^n`, but not if they fix the size, as `000 ≈ 111` does. Such
  * a text keeps its own n, so that it is rejected for its model and not for its first execution.
  */
-export async function canBeResized(
+async function fitsRequiredSize(
   { statedModel, wholeText, input }: ChainPreview,
   { requirements = {}, perform }: ChainCheckOptions,
 ): Promise<boolean> {

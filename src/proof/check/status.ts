@@ -34,6 +34,16 @@ function renumbered(gap: Gap, first: number): Gap {
   return { ...gap, ends, names: ends };
 }
 
+/** Adds each false gap to the faults, at its place in the chain. */
+export function addFalseGaps(faults: ReadChain['faults'], gaps: readonly DecidedGap[]): void {
+  for (const { noChain, at, index } of gaps) {
+    if (noChain?.code === 'chain.not-connected') {
+      const fault = { ...noChain, code: noChain.code, path: [] };
+      faults.add({ kind: 'demand', at, fault }, index);
+    }
+  }
+}
+
 /** Gives a chain its status. `CheckedChain` says what each status means. */
 export async function statusOf(
   chain: ReadChain,
@@ -43,14 +53,6 @@ export async function statusOf(
 ): Promise<CheckedChain> {
   const { model, faults, verdict, first, requirements, steps, definitions, statements } = chain;
   const contents: ChainContents = { first, requirements, steps, gaps, definitions, statements };
-
-  // A false gap is a fault like any other, and is listed at its place in the chain.
-  for (const { noChain, at, index } of gaps) {
-    if (noChain?.code === 'chain.not-connected') {
-      const fault = { ...noChain, code: noChain.code, path: [] };
-      faults.add({ kind: 'demand', at, fault }, index);
-    }
-  }
 
   if (!model || !faults.isEmpty) {
     const faulty = faultyChain(chain, model, first, options.all ?? false);

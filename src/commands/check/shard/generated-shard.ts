@@ -1,4 +1,3 @@
-import type { Rejected } from '../../../kernel/chain/verdict.js';
 import { formatResult } from '../../../proof/check/shard/format-result.js';
 import { matchesChain } from '../../../proof/check/shard/inconsistent-shard.js';
 import type { ReadShard } from '../../../proof/check/shard/read.js';
@@ -16,17 +15,15 @@ import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { PLAIN } from '../../../report/style.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';
-import type { AsyncWork } from '../../../support/work.js';
 import { generatedChain } from '../../chain/generated-chain.js';
 import { CommandError, usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import type { ResultFile } from '../../framework/host/files.js';
-import { perform } from '../../framework/host/perform.js';
 import { version } from '../../framework/host/version.js';
 import { openFile } from '../../framework/input/input.js';
 import { generatedAnswer, MANY_LINKS } from '../generated-chain.js';
 import { GeneratedLinks } from '../generated-links.js';
-import type { CheckerSettings, Sharding } from '../request.js';
+import type { CheckerSettings, Saving } from '../request.js';
 import type { GeneratorRequirement } from '../requirement.js';
 import { readResultFile } from './result-file.js';
 
@@ -41,11 +38,11 @@ export async function checkGeneratedShard(
   context: Context,
   requirement: GeneratorRequirement,
   settings: CheckerSettings,
-  { shard = WHOLE, result, resume, checkpoint }: Sharding,
+  saving: Saving | undefined,
 ): Promise<CheckAnswer> {
   const chain = await generatedChain(context, requirement);
   context.assertApplicable('generated');
-  const { strategy = 'textbook' } = requirement;
+  const { strategy = 'textbook', shard = WHOLE } = requirement;
   if (strategy === 'shortest') {
     // To confirm a shard, `merge` would have to repeat the search.
     throw usageError(
@@ -61,8 +58,9 @@ export async function checkGeneratedShard(
   }
 
   const origin = { tool: version(), model: chain.model, shard, generated: stretch };
-  const file = result === undefined ? undefined : await context.files.resultFile(result);
-  const earlier = file && resume ? await earlierProgress(context, file, origin, chain) : undefined;
+  const file = saving && (await context.files.resultFile(saving.path));
+  const earlier =
+    file && saving.resume ? await earlierProgress(context, file, origin, chain) : undefined;
   if (earlier?.kind === 'complete') {
     return generatedAnswer(chain, earlier, requirement, settings);
   }
@@ -75,8 +73,8 @@ export async function checkGeneratedShard(
   };
   // Once saving has started, an interrupt must also save the latest progress.
   const release = file && context.holdInterrupts();
-  const outcome = await perform(context, links.task, checkAndSave(links, save, checkpoint))
-    .finally(() => links.close())
+  const outcome = await links
+    .checkAll(context, saving && { save, seconds: saving.checkpoint })
     .finally(release);
 
   if (outcome.kind === 'rejected') {
@@ -84,40 +82,6 @@ export async function checkGeneratedShard(
     await save({ kind: 'rejected', fault: { code: outcome.fault.code, message } });
   }
   return generatedAnswer(chain, outcome, requirement, settings);
-}
-
-/**
- * Checks the remaining links, and yields the number that have been checked. Saves the progress at
- * the start, every so many `seconds`, on an interrupt and at the end.
- */
-async function* checkAndSave(
-  links: GeneratedLinks,
-  save: (outcome: ShardOutcome) => Promise<void>,
-  seconds: number,
-): AsyncWork<Similar | Rejected> {
-  const total = links.remaining;
-  await save(links.known);
-  let savedAt = Date.now();
-
-  while (links.remaining > 0n) {
-    const rejected = await links.advance();
-    if (rejected) {
-      return rejected;
-    }
-    if (links.remaining > 0n && Date.now() - savedAt >= 1000 * seconds) {
-      await save(links.known);
-      savedAt = Date.now();
-    }
-    try {
-      yield Number(total - links.remaining);
-    } catch (interrupt) {
-      await save(links.known);
-      throw interrupt;
-    }
-  }
-
-  await save(links.known);
-  return links.known;
 }
 
 /**

@@ -11,18 +11,18 @@ import { perform } from '../framework/host/perform.js';
 import { impliedProcesses, modelError, withProcessesHint } from '../model/model-of.js';
 
 /** The kernel's verdict on a proof with lemmas, or its error in words. */
-export type CheckedProof =
+type CheckedLemmas =
   | { readonly kind: 'accepted'; readonly verdict: ProofAccepted }
   | (ProofError & { readonly kind: 'rejected' })
   | (ProofError & { readonly kind: 'incomplete' });
 
 /** Checks a proof in a model, one case at a time. */
-export async function checkProof(
+export async function checkLemmas(
   context: Context,
   read: ReadProof,
   model: Model,
   claim?: Claim,
-): Promise<CheckedProof> {
+): Promise<CheckedLemmas> {
   const work = checkingProof(read.proof, model, claim);
   const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
   if (verdict.kind === 'accepted') {
