@@ -5,7 +5,7 @@ import type { Drawable } from '../../report/figure-content/drawable.js';
 import type { DrawnStatements } from '../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
-import type { CommandError } from '../framework/command-error.js';
+import { type CommandError, usageError } from '../framework/command-error.js';
 import type {
   Annotations,
   ComputedSubject,
@@ -49,12 +49,18 @@ export interface SummaryFigure {
 export type Drawn = ({ readonly picture: Drawable } | { readonly svg: string }) & {
   /** What a scenario records. */
   readonly facts: () => Facts;
-  /** Whether `--blank-executions` and `--blank-witnesses` apply to the figure. */
-  readonly takesBlanks?: boolean;
-  /** Notes on the user's executions, which are printed before the figure. */
-  readonly inputNotes?: readonly string[];
-  /** The note that is printed after the figure. */
-  readonly note?: string;
+  /** Printed before the figure, such as a note on an invalid link. */
+  readonly notesBefore?: readonly string[];
+  /** Printed after the figure, such as a note on what it leaves out. */
+  readonly notesAfter?: readonly string[];
   /** The error in the file, if the figure shows it. */
   readonly failure?: CommandError;
 };
+
+/** The error for blanks in a figure that cannot have them. */
+export function blanksError(): CommandError {
+  return usageError(
+    '--blank-executions and --blank-witnesses require a row of executions',
+    'select part of a chain with --strip, or give at least three executions',
+  );
+}

@@ -1,25 +1,37 @@
 import type { ChainPlace } from '../../proof/check/places.js';
+import { quote } from '../../support/text/json.js';
 import { usageError } from '../framework/command-error.js';
-import { itemsOf } from '../options/list.js';
 
-/*
- * Parses the options that point into a chain. A place is an index, an execution or a label, and
- * `places.ts` finds it once the chain is known.
- */
+/* Parses the options that point into a chain. `places.ts` finds the places once it is known. */
 
-/** The part of a chain to draw: its executions `from` to `to`, inclusive. */
-export type Selection =
-  | { readonly arrangement: 'single' | 'strip'; readonly from: ChainPlace; readonly to: ChainPlace }
-  | { readonly arrangement: 'link'; readonly from: bigint; readonly to: bigint };
+/** An index, an execution or a label, or digits whose meaning depends on the chain. */
+export type Place = ChainPlace | IndexOrInputs;
+
+/** Digits such as 100, which may be an index or the inputs of an execution. */
+export interface IndexOrInputs {
+  readonly index: bigint;
+  readonly inputs: string;
+}
+
+/** The executions `from` to `to`, inclusive. */
+export interface PlaceRange {
+  readonly from: Place;
+  readonly to: Place;
+}
+
+/** The part of a chain to draw. */
+export interface Selection extends PlaceRange {
+  readonly arrangement: 'single' | 'link' | 'strip';
+}
 
 /**
  * Returns the part that `--at`, `--link` or `--strip` selects, or undefined for the whole chain.
  * @throws CommandError if the selection is invalid for any chain
  */
 export function selectionOf(options: {
-  readonly at?: ChainPlace;
-  readonly link?: bigint;
-  readonly strip?: string;
+  readonly at: Place | undefined;
+  readonly link: bigint | undefined;
+  readonly strip: string | undefined;
 }): Selection | undefined {
   const { at, link, strip } = options;
   if (at !== undefined) {
@@ -48,35 +60,50 @@ function parseStrip(text: string): Selection {
   return { arrangement: 'strip', from, to };
 }
 
+/** Parses the list of `--blank-executions`. @throws CommandError if an item is invalid */
+export function parseBlanks(list: string): readonly PlaceRange[] {
+  return splitList(list).map((item) => {
+    const ends = item.split('..').map(parsePlace);
+    const [from] = ends;
+    const to = ends.at(-1);
+    if (from === undefined || to === undefined || ends.length > 2) {
+      throw usageError(
+        `--blank-executions: ${quote(item)} is not an index, a name or a range`,
+        'write a list such as 2,4..6 or alpha_1^0,alpha_2^0',
+      );
+    }
+    return { from, to };
+  });
+}
+
+const SUBSCRIPT = /\{[^{}]*\}/g;
+/** A comma, unless it is in a subscript such as `{1,2}` or between processes, as in `-p1,p2`. */
+const SEPARATING_COMMA = /,(?!(?<=\{[^{}]*)[^{}]*\}|(?<=[:,-]p\d+,)p\d)/;
+/** Spaces, unless a failure follows them, as in `000 p0@1`. */
+const SEPARATING_SPACES = /\s+(?!\s|p\d+[@!?/])/;
+
+/** Splits a list at its commas, or else at its spaces, into which PowerShell turns commas. */
+function splitList(list: string): readonly string[] {
+  const text = list.trim().replace(SUBSCRIPT, (subscript) => subscript.replace(/\s/g, ''));
+  const separator = SEPARATING_COMMA.test(text) ? SEPARATING_COMMA : SEPARATING_SPACES;
+  return text.split(separator).map((item) => item.trim());
+}
+
 const INDEX = /^\d{1,1000}$/;
+const INPUTS = /^[0-2]{2,}$/;
 const STARTS_WITH_NAME = /^\s*[^\s\d.+-]/;
 /** Inputs that are followed by an exponent or a failure, as in `0^3` and `011 p0@1`. */
 const STARTS_WITH_INPUTS = /^\s*\d+(?:\^|[²-⁹]|\s+p)/i;
 
 /** Parses a place. Returns undefined for a mistyped index, such as `-1` or `2.5`. */
-export function parsePlace(text: string): ChainPlace | undefined {
+export function parsePlace(text: string): Place | undefined {
   if (INDEX.test(text)) {
-    return isAmbiguous(text) ? text : BigInt(text);
+    const index = BigInt(text);
+    return INPUTS.test(text) ? { index, inputs: text } : index;
   }
   return STARTS_WITH_NAME.test(text) || STARTS_WITH_INPUTS.test(text) ? text : undefined;
 }
 
-/** Whether a place is digits such as 100, which may be an index or the inputs of an execution. */
-export function isAmbiguous(place: ChainPlace | undefined): boolean {
-  return typeof place === 'string' && /^[0-2]{2,}$/.test(place);
-}
-
-/** Stand-ins for the commas and spaces inside an item, which must not separate items. */
-const INNER_COMMA = '\0';
-const INNER_SPACE = '\x01';
-
-/** Splits a list of places, which may contain separators, as `A_{1,2}` and `000 p0@1-p1,p2` do. */
-export function splitPlaces(list: string): readonly string[] {
-  const masked = list
-    .replace(/\{[^{}]*\}/g, (indices) => indices.replace(/\s/g, '').replaceAll(',', INNER_COMMA))
-    .replace(/(?<=[:,-]p\d+),(?=p\d)/g, INNER_COMMA)
-    .replace(/ +(?=p\d+[@!?/])/g, INNER_SPACE);
-  return itemsOf(masked).map((item) =>
-    item.replaceAll(INNER_COMMA, ',').replaceAll(INNER_SPACE, ' '),
-  );
+export function isAmbiguous(place: Place | undefined): place is IndexOrInputs {
+  return typeof place === 'object';
 }

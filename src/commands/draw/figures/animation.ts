@@ -10,7 +10,7 @@ import type { PictureSize } from '../../options/picture.js';
 import type { Drawn } from '../figure.js';
 import type { DrawRequest } from '../request.js';
 import { type ExcerptSubject, linksIn } from '../subjects/subject.js';
-import { excerptOf, inputNotesOn, present } from './excerpt.js';
+import { prepareExcerpt } from './excerpt.js';
 
 /** An animation of this many links takes more than two minutes. */
 const MAX_LINKS = 63n;
@@ -31,12 +31,11 @@ export function drawAnimation(subject: ExcerptSubject, request: DrawRequest): Dr
     );
   }
 
-  const excerpt = excerptOf(subject, request);
-  const { shown, style } = present(excerpt, subject, request);
+  const { selected, shown, style, notesBefore } = prepareExcerpt(subject, request);
   return {
     svg: renderAnimation(chainAnimation(shown, style), style),
-    facts: () => excerptFacts(excerpt, {}),
-    inputNotes: inputNotesOn(excerpt, subject, request),
+    facts: () => excerptFacts(selected, {}),
+    notesBefore,
   };
 }
 

@@ -17,17 +17,40 @@ import { excerpt as cutExcerpt, type Excerpt } from '../../../similarity/chain/e
 import { inNames } from '../../../similarity/chain/name.js';
 import { assertChainDrawable } from '../../framework/output/drawable.js';
 import { askedPlaces, outOfRangeError } from '../places.js';
-import type { DrawRequest } from '../request.js';
+import type { DrawRequest, FigureStyle } from '../request.js';
 import { namesIn, styleFor } from '../style.js';
 import type { ExcerptSubject } from '../subjects/subject.js';
 
-/* Prepares an excerpt, a sequence of consecutive executions, for a table or an animation. */
+/** Consecutive executions that are ready for a table or an animation. */
+interface PreparedExcerpt {
+  /** All selected executions as they were read, which is what the facts describe. */
+  readonly selected: Excerpt;
+  /** The executions to draw, with the titles and signs that the figure shows. */
+  readonly shown: Excerpt;
+  readonly style: FigureStyle;
+  readonly notesBefore: readonly string[];
+}
+
+/**
+ * Prepares the selected executions of a subject for drawing, or only a part of them.
+ * @throws CommandError if they are out of range or too many, or the highlight is no process
+ */
+export function prepareExcerpt(
+  subject: ExcerptSubject,
+  request: DrawRequest,
+  part?: Excerpt,
+): PreparedExcerpt {
+  const selected = excerptOf(subject, request);
+  const excerpt = part ? withLabels(part) : selected;
+  const { shown, style } = present(excerpt, subject, request);
+  return { selected, shown, style, notesBefore: notesOn(excerpt, subject, request) };
+}
 
 /**
  * Returns the selected executions of a subject. Those of a computed chain are built only now.
  * @throws CommandError if they are out of range, or do not fit in one figure
  */
-export function excerptOf(subject: ExcerptSubject, request: DrawRequest): Excerpt {
+function excerptOf(subject: ExcerptSubject, request: DrawRequest): Excerpt {
   if (subject.kind !== 'computed') {
     // Whoever asks for the witnesses means a chain, and a missing blank would give away an answer.
     const { excerpt } = subject;
@@ -47,11 +70,11 @@ export function excerptOf(subject: ExcerptSubject, request: DrawRequest): Excerp
  * Gives an excerpt the titles and signs that the figure shows, and returns the style for it.
  * @throws CommandError if the highlighted process does not exist
  */
-export function present(
+function present(
   excerpt: Excerpt,
   subject: ExcerptSubject,
   request: DrawRequest,
-): { readonly shown: Excerpt; readonly style: DrawRequest['style'] } {
+): { readonly shown: Excerpt; readonly style: FigureStyle } {
   const style = styleFor(subject, request);
   const isGenerated = subject.kind === 'computed' && subject.isGenerated;
 
@@ -76,8 +99,9 @@ function withAskedNames(excerpt: Excerpt, request: DrawRequest): Excerpt {
   }
 
   const labels = new Set(excerpt.steps.map(({ name }) => name));
-  const asked = askedPlaces(request).flatMap((place) => {
-    const pattern = typeof place === 'string' ? knownPattern(place, definitions) : undefined;
+  const texts = askedPlaces(request).filter((place) => typeof place === 'string');
+  const asked = texts.flatMap((place) => {
+    const pattern = knownPattern(place, definitions);
     if (pattern?.start.kind !== 'name') {
       return [];
     }
@@ -113,7 +137,7 @@ function hasWrongEnd(subject: ExcerptSubject): boolean {
 }
 
 /** Returns notes on the user's labels that are left out, and on a link that is invalid. */
-export function inputNotesOn(
+function notesOn(
   excerpt: Excerpt,
   subject: ExcerptSubject,
   request: DrawRequest,

@@ -36,8 +36,8 @@ export async function drawFalseStep(
   }
 
   if (hides(style, 'mistakes')) {
-    const note = `note: this step is false: ${diagnostic.message}\n`;
-    return { ...drawn, note, facts: () => ({ ...drawn.facts(), status: 'rejected' }) };
+    const notesAfter = [`note: this step is false: ${diagnostic.message}\n`];
+    return { ...drawn, notesAfter, facts: () => ({ ...drawn.facts(), status: 'rejected' }) };
   }
   return { ...drawn, failure };
 }
@@ -62,5 +62,5 @@ async function drawPair(
       ? drawAnimation(subject, request)
       : await drawTable(context, { kind: 'table', subject, arrangement: 'link' }, request);
   // The file's error already says why the step is false.
-  return { ...drawn, inputNotes: [] };
+  return { ...drawn, notesBefore: [] };
 }

@@ -39,13 +39,13 @@ export function drawLevels(subject: ComputedSubject, request: DrawRequest): Draw
   const style = { ...proofStyleFor(subject, request), ...annotations };
   const facts = (): Facts => ({
     ...sizeFacts(chain),
-    levels: link.path.map(({ first, last }) => [formatExecution(first), formatExecution(last)]),
+    levels: link.path.map((level) => [formatExecution(level.first), formatExecution(level.last)]),
     rows: levelRowFacts(link),
   });
 
   const { statements } = annotations;
   if (statements === undefined) {
-    return { picture: levelsPicture(link, style), facts, takesBlanks: true };
+    return { picture: levelsPicture(link, style), facts };
   }
 
   const examples = [statements.theorem ?? [], statements.others].flat();
@@ -54,7 +54,6 @@ export function drawLevels(subject: ComputedSubject, request: DrawRequest): Draw
   return {
     picture: statementsPicture(whole, statements, style),
     facts: () => ({ ...facts(), statements: instances }),
-    takesBlanks: true,
   };
 }
 

@@ -8,9 +8,15 @@ import {
   definitionText,
   renumberingText,
 } from '../../../report/figure-content/statement-rows.js';
-import { argumentPicture } from '../../../report/figure-content/table/argument-picture.js';
+import {
+  argumentPicture,
+  executionsInArgument,
+} from '../../../report/figure-content/table/argument-picture.js';
 import type { ProofTableOptions } from '../../../report/figure-content/table/proof-table.js';
-import { statementsPicture } from '../../../report/figure-content/table/statements-picture.js';
+import {
+  executionsInStatements,
+  statementsPicture,
+} from '../../../report/figure-content/table/statements-picture.js';
 import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
 import type { Drawn, SummaryFigure } from '../figure.js';
 import { blankIndicesIn } from '../places.js';
@@ -24,32 +30,33 @@ export function drawSummary(summary: SummaryFigure, request: DrawRequest): Drawn
   const { subject, chain } = summary;
   if (subject.kind === 'computed') {
     const picture = pictureOf(summary, request, proofStyleFor(subject, request).chooseBlanks);
-    return { picture, facts: () => sizeFacts(chain), takesBlanks: true };
+    return { picture, facts: () => sizeFacts(chain) };
   }
 
   const blanks = blankStepsOf(subject, request);
   const chooseBlanks = (shown: Excerpt): ReadonlySet<bigint> =>
     new Set(blanks.flatMap((blank) => indexOfSame(blank, shown) ?? []));
   const picture = pictureOf(summary, request, request.blanks && chooseBlanks);
-  return { picture, facts: () => excerptFacts(subject.excerpt, {}), takesBlanks: true };
+  return { picture, facts: () => excerptFacts(subject.excerpt, {}) };
 }
 
-/** Whether a summary shows all of these steps, which is known only once it is laid out. */
+/** Whether a summary shows the executions of all these steps. */
 export function showsAll(
-  summary: SummaryFigure,
+  { chain, content }: SummaryFigure,
   steps: readonly NumberedStep[],
-  request: DrawRequest,
 ): boolean {
   if (steps.length === 0) {
     return true;
   }
 
-  let missing = steps;
-  pictureOf(summary, request, (shown) => {
-    missing = missing.filter((step) => indexOfSame(step, shown) === undefined);
-    return new Set();
-  });
-  return missing.length === 0;
+  const shown =
+    'plan' in content
+      ? executionsInArgument(content.plan)
+      : executionsInStatements(new ProofLevel(chain), content.statements);
+  const { rounds } = chain.model;
+  return steps.every((step) =>
+    shown.some((execution) => isSame(execution, step.execution, rounds)),
+  );
 }
 
 function pictureOf(

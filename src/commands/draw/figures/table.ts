@@ -1,8 +1,6 @@
 import { chainFigure } from '../../../report/figure-content/chain-figure.js';
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
-import { asksSimilarity } from '../../../report/figure-content/hidden-parts.js';
-import { withLabels } from '../../../report/figure-content/step-titles.js';
 import { endsTable } from '../../../report/figure-content/table/small-tables.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
@@ -11,7 +9,7 @@ import type { Drawn, TableFigure } from '../figure.js';
 import { blankIndicesIn } from '../places.js';
 import type { DrawRequest } from '../request.js';
 import type { ExcerptSubject } from '../subjects/subject.js';
-import { excerptOf, inputNotesOn, present } from './excerpt.js';
+import { prepareExcerpt } from './excerpt.js';
 
 /** Draws one execution, a pair to compare, or a row. @throws CommandError */
 export async function drawTable(
@@ -19,9 +17,7 @@ export async function drawTable(
   { subject, arrangement, part }: TableFigure,
   request: DrawRequest,
 ): Promise<Drawn> {
-  const whole = excerptOf(subject, request);
-  const excerpt = part ? withLabels(part) : whole;
-  const { shown, style } = present(excerpt, subject, request);
+  const { selected, shown, style, notesBefore } = prepareExcerpt(subject, request, part);
 
   const { blanks, selection } = request;
   const blankIndices = blanks && blankIndicesIn(shown, blanks, subject.first);
@@ -31,9 +27,8 @@ export async function drawTable(
 
   return {
     picture: await perform(context, task, work),
-    facts: () => excerptFacts(whole, {}),
-    takesBlanks: arrangement === 'strip' || asksSimilarity(shown, style),
-    inputNotes: inputNotesOn(excerpt, subject, request),
+    facts: () => excerptFacts(selected, {}),
+    notesBefore,
   };
 }
 
@@ -42,17 +37,16 @@ export async function drawTable(
  * @throws CommandError if a link between them is invalid, since the ≈ would then be unfounded
  */
 export function drawEnds(subject: ExcerptSubject, request: DrawRequest): Drawn {
-  const excerpt = excerptOf(subject, request);
-  const { shown, style } = present(excerpt, subject, request);
+  const { selected, shown, style, notesBefore } = prepareExcerpt(subject, request);
 
-  const invalidLink = brokenLink(excerpt);
+  const invalidLink = brokenLink(selected);
   if (invalidLink !== undefined) {
     throw usageError(`--ends: link ${invalidLink} is invalid`, 'draw it without --ends to see why');
   }
 
   return {
     picture: endsTable(shown, style),
-    facts: () => excerptFacts(excerpt, { ends: true }),
-    inputNotes: inputNotesOn(excerpt, subject, request),
+    facts: () => excerptFacts(selected, { ends: true }),
+    notesBefore,
   };
 }

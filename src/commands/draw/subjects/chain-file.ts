@@ -20,7 +20,13 @@ import {
 } from '../../framework/output/drawable.js';
 import { assertSameProblem } from '../../model/question.js';
 import { modelRequirements } from '../../options/requirements.js';
-import { type ChainExtent, disambiguate, noteAmbiguousPlaces, outOfRangeError } from '../places.js';
+import {
+  type ChainExtent,
+  extentUpTo,
+  noteAmbiguousPlaces,
+  outOfRangeError,
+  resolvePlace,
+} from '../places.js';
 import type { DrawRequest } from '../request.js';
 import { isAmbiguous } from '../selection.js';
 import type { FaultySubject, FileSubject, OpenProof } from './subject.js';
@@ -50,7 +56,7 @@ export async function readChainFile(
   const { model, steps } = excerpt;
   assertSameProblem(model, request.input.question);
   assertChainDrawable(model, steps.length);
-  await noteAmbiguousPlaces(context, request, { model, last: steps.at(-1)?.index ?? 0n });
+  await noteAmbiguousPlaces(context, request, extentUpTo(steps.at(-1)?.index ?? 0n, model));
 
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
   const isRow = (request.selection?.arrangement ?? 'strip') === 'strip';
@@ -74,8 +80,8 @@ async function readSelection(
     readExcerpt(
       input,
       {
-        from: disambiguate(from, extent),
-        to: to && disambiguate(to, extent),
+        from: resolvePlace(from, extent),
+        to: to && resolvePlace(to, extent),
         limit: MAX_EXECUTIONS,
       },
       {
@@ -93,7 +99,8 @@ async function readSelection(
   const copy = new GrowingBuffer();
   const asIndices = await readFrom(await openInput(copyInto(copy, file.input), reading));
   if (asIndices.kind === 'beyond-end' && copy.length <= MAX_LINE_BYTES) {
-    return readFrom(await openInput(copy.bytes, reading), asIndices);
+    const extent = extentUpTo(asIndices.last, asIndices.model);
+    return readFrom(await openInput(copy.bytes, reading), extent);
   }
   return asIndices;
 }

@@ -3,7 +3,7 @@ import { length } from '../../../similarity/chain/derivation.js';
 import { type GeneratorOptions, generatedChain } from '../../chain/generated-chain.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
-import { indexIn, noteAmbiguousPlaces } from '../places.js';
+import { extentUpTo, indexIn, noteAmbiguousPlaces } from '../places.js';
 import { asksForStructure, type DrawRequest } from '../request.js';
 import type { ComputedSubject, FaultySubject, OpenProof } from './subject.js';
 
@@ -70,7 +70,7 @@ export async function selectFrom(
   }
 
   if (!asksForStructure(request.figure)) {
-    await noteAmbiguousPlaces(context, request, { model, last: to });
+    await noteAmbiguousPlaces(context, request, extentUpTo(to, model));
   }
   return { kind: 'computed', model, range: { from, to }, ...source };
 }

@@ -9,7 +9,7 @@ import type { Context } from '../../framework/host/context.js';
 import { assertChainDrawable } from '../../framework/output/drawable.js';
 import { membersOf, onlyMember, readForNames } from '../../proof/file-names.js';
 import { findProof } from '../../proof/find-proof.js';
-import type { DrawRequest, ProofInput } from '../request.js';
+import type { ProofRequest } from '../request.js';
 import type { ListSubject } from './subject.js';
 
 /**
@@ -19,8 +19,7 @@ import type { ListSubject } from './subject.js';
  */
 export async function readDefinedNames(
   context: Context,
-  input: ProofInput,
-  { operands }: DrawRequest,
+  { operands, input }: ProofRequest,
 ): Promise<ListSubject> {
   const [path, ...names] = operands;
   const rows = names.map(parseRow);

@@ -4,65 +4,77 @@ import { exists } from '../../framework/host/files.js';
 import { cleanCrashError } from '../../options/specs/model.js';
 import { isChain } from '../../proof/chain-argument.js';
 import { findProof } from '../../proof/find-proof.js';
-import { asksForStructure, type DrawRequest, type ProofInput } from '../request.js';
+import type { ByzantineInput } from '../byzantine.js';
+import {
+  asksForStructure,
+  type DrawRequest,
+  type ExecutionRequest,
+  type ProofRequest,
+} from '../request.js';
 import { readChainFile } from './chain-file.js';
 import { generateChain, readLemmas } from './computed-chain.js';
-import type { ByzantineSubject, DrawSubject } from './subject.js';
+import type { DrawSubject } from './subject.js';
 import { processesForNames, readTextbookNames } from './textbook-names.js';
 import { areExecutions, hasForgery, readExecutions } from './written-executions.js';
 
 /**
- * Reads what the operands stand for: executions, textbook names, or a proof in any form.
+ * Reads what the operands stand for: executions, textbook names, or a proof in any form. Input
+ * with Byzantine failures is only recognised here, and `drawByzantine` reads it.
  * @throws CommandError if there is nothing to draw, or the input cannot be read
  */
 export async function readSubject(
   context: Context,
   request: DrawRequest,
-): Promise<DrawSubject | ByzantineSubject> {
+): Promise<DrawSubject | ByzantineInput> {
   const { operands } = request;
-  const { failures } = request.input;
   const [operand] = operands;
   const isFile = operand !== undefined && (await exists(context.files, operand));
   const isQuotedChain = operand !== undefined && !isFile && isChain(operand);
 
   if (!isQuotedChain && areExecutions(operands, { isFile })) {
-    // A forged message makes Byzantine failures the default.
-    if (failures === 'lying' || (failures === undefined && operands.some(hasForgery))) {
-      return { kind: 'byzantine', isProof: false };
-    }
-    return readExecutions(context, { ...request.input, failures }, request);
+    return hasBenignFailures(request)
+      ? readExecutions(context, request)
+      : { kind: 'byzantine', form: 'executions' };
   }
 
-  if (failures === 'clean-crash') {
+  if (!mayHaveProof(request)) {
     throw cleanCrashError('--failures clean-crash requires an execution');
   }
-  const input: ProofInput = { ...request.input, failures };
 
   const processes = isQuotedChain ? undefined : processesForNames(request, { isFile });
   if (processes !== undefined) {
-    return readTextbookNames(context, { ...input, processes }, request);
+    return readTextbookNames(context, request, processes);
   }
   if (operands.length > 1) {
     const { readDefinedNames } = await import('./defined-names.js');
-    return readDefinedNames(context, input, request);
+    return readDefinedNames(context, request);
   }
-  return readProof(context, input, request);
+  return readProof(context, request);
+}
+
+/** Byzantine failures are the default for executions with a forged message. */
+function hasBenignFailures(request: DrawRequest): request is ExecutionRequest {
+  const { failures } = request.input;
+  return failures === undefined ? !request.operands.some(hasForgery) : failures !== 'lying';
+}
+
+function mayHaveProof(request: DrawRequest): request is ProofRequest {
+  return request.input.failures !== 'clean-crash';
 }
 
 /** Reads a proof from a file, standard input or the command line, or else generates one. */
 async function readProof(
   context: Context,
-  input: ProofInput,
-  request: DrawRequest,
-): Promise<DrawSubject | ByzantineSubject> {
-  const proof = await findProof(context, 'draw', request.operands[0], input);
+  request: ProofRequest,
+): Promise<DrawSubject | ByzantineInput> {
+  const proof = await findProof(context, 'draw', request.operands[0], request.input);
   switch (proof.kind) {
     case 'other':
       throw new CommandError(proof.diagnostic, proof.file.name);
     case 'none':
-      throw nothingToDraw(input);
+      throw nothingToDraw(request);
     case 'windows':
-      return { kind: 'byzantine', isProof: true, file: proof.file };
+      return { kind: 'byzantine', form: 'proof', file: proof.file };
     case 'generated':
       return generateChain(context, proof.options, request);
   }
@@ -76,8 +88,8 @@ async function readProof(
     : readChainFile(context, proof, request);
 }
 
-function nothingToDraw({ processes }: ProofInput): CommandError {
-  if (processes !== undefined) {
+function nothingToDraw({ input }: DrawRequest): CommandError {
+  if (input.processes !== undefined) {
     return usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   }
   return usageError(

@@ -16,9 +16,10 @@ export type DrawSubject = ExcerptSubject | FaultySubject;
 /** A subject that has consecutive executions to show. */
 export type ExcerptSubject = ListSubject | FileSubject | ComputedSubject;
 
-/** A model, and the number of its first process in the user's text. */
+/** A model, and how the user's text numbers its processes. */
 export interface Numbered {
   readonly model: Model;
+  /** The number of the first process, as set by `--first` or by a file. */
   readonly first: number | undefined;
 }
 
@@ -54,13 +55,6 @@ export interface FaultySubject extends MissingChain {
   readonly kind: 'faulty';
   readonly file: InputFile;
   readonly status?: undefined;
-}
-
-/** Byzantine executions on the command line, or the Byzantine proof, which may be in a file. */
-export interface ByzantineSubject {
-  readonly kind: 'byzantine';
-  readonly isProof: boolean;
-  readonly file?: InputFile | undefined;
 }
 
 /** A chain file or a proof with lemmas, and the model in which to read it. */

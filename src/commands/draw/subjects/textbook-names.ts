@@ -16,7 +16,7 @@ import type { Context } from '../../framework/host/context.js';
 import { assertChainDrawable } from '../../framework/output/drawable.js';
 import { asChainOptions, impliedProcesses, modelOf } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
-import type { DrawRequest, ProofInput } from '../request.js';
+import type { DrawRequest, ProofRequest } from '../request.js';
 import type { ListSubject } from './subject.js';
 
 /**
@@ -25,10 +25,10 @@ import type { ListSubject } from './subject.js';
  */
 export function readTextbookNames(
   context: Context,
-  input: ProofInput & { readonly processes: number },
-  { operands }: DrawRequest,
+  { operands, input }: ProofRequest,
+  processes: number,
 ): ListSubject {
-  const options = asChainOptions(input);
+  const options = asChainOptions({ ...input, processes });
   if (options === undefined) {
     throw usageError(
       '--failures byzantine cannot be combined with a name',
@@ -66,14 +66,14 @@ export function processesForNames(
   { operands, input }: DrawRequest,
   { isFile }: { readonly isFile: boolean },
 ): number | undefined {
-  const [first] = operands;
-  if (first === undefined || !looksLikeName(first)) {
+  const [operand] = operands;
+  if (operand === undefined || !looksLikeName(operand)) {
     return undefined;
   }
 
   const processes = input.processes ?? (isFile ? undefined : impliedProcesses(input.faulty));
   if (processes === undefined && !isFile) {
-    throw usageError(`${visible(first)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
+    throw usageError(`${visible(operand)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   }
   return operands.every(looksLikeName) ? processes : undefined;
 }

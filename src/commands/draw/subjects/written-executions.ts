@@ -16,7 +16,7 @@ import type { AlgorithmModelOptions } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
 import { type ExecutionArgument, modelFor, parseArguments } from '../../options/execution.js';
 import { inferredModel } from '../../options/inferred-model.js';
-import type { DrawRequest, ExecutionInput } from '../request.js';
+import type { ExecutionRequest } from '../request.js';
 import { namesIn } from '../style.js';
 import type { ListSubject } from './subject.js';
 import { looksLikeName } from './textbook-names.js';
@@ -29,14 +29,11 @@ const MAX_NOTATION_LENGTH = 40;
  * options specify another. An execution's comment is used as its name.
  * @throws CommandError if one of them is invalid
  */
-export function readExecutions(
-  context: Context,
-  input: ExecutionInput,
-  request: DrawRequest,
-): ListSubject {
+export function readExecutions(context: Context, request: ExecutionRequest): ListSubject {
   context.assertApplicable('executions');
+  const { operands, input } = request;
   const { first, rounds = input.faulty } = input;
-  const lines = request.operands.map((operand) => textLine(operand, 1));
+  const lines = operands.map((operand) => textLine(operand, 1));
   const texts = lines.map((line) => line?.text ?? '');
   const parsed = parseArguments(texts, sourcesOf(texts), { ...input, rounds });
   const executions = parsed.map(({ execution }) => execution);
@@ -68,7 +65,7 @@ export function readExecutions(
  */
 function smallestModel(
   executions: readonly Execution[],
-  { faulty, rounds = faulty, values, failures }: ExecutionInput,
+  { faulty, rounds = faulty, values, failures }: ExecutionRequest['input'],
 ): Omit<AlgorithmModelOptions, 'processes'> {
   const smallest = inferredModel(executions, { rounds, values, failures });
   const n = Math.min(...executions.map(({ inputs }) => inputs.length));
@@ -110,12 +107,12 @@ export function areExecutions(
   operands: readonly string[],
   { isFile }: { readonly isFile: boolean },
 ): boolean {
-  const [first = ''] = operands;
+  const [operand = ''] = operands;
   // Plain notation takes precedence, because a file with such a name can be drawn as ./0110.
-  if (isFile && !PLAIN_INPUTS.test(first)) {
+  if (isFile && !PLAIN_INPUTS.test(operand)) {
     return false;
   }
-  return isWrittenOut(first) || (looksLikeName(first) && operands.some(isWrittenOut));
+  return isWrittenOut(operand) || (looksLikeName(operand) && operands.some(isWrittenOut));
 }
 
 /** Whether a text starts like an execution, so that a later mistake is not a "missing file". */

@@ -1,42 +1,54 @@
-import { type DrawnStep, single, strip } from '../../../draw/model/picture.js';
-import type { Execution } from '../../../kernel/model/execution.js';
-import type { Run } from '../../../model/events/run.js';
-import { unfold } from '../../../model/events/unfold.js';
-import { type AlgorithmModel, forgeriesIn } from '../../../model/failures/adversary.js';
-import { executionFault } from '../../../model/failures/execution-fault.js';
-import { quotedNamed } from '../../../model/notation/notation.js';
-import { renderDiagnostic } from '../../../report/diagnostic.js';
-import { ringFacts } from '../../../report/figure-content/facts.js';
-import { visible } from '../../../support/text/escape.js';
-import { ringOf, windowsOf } from '../../byzantine.js';
-import { usageError } from '../../framework/command-error.js';
-import { SUBJECTS } from '../../framework/declare/subjects.js';
-import type { Context } from '../../framework/host/context.js';
-import type { InputFile } from '../../framework/input/input.js';
-import { assertChainDrawable } from '../../framework/output/drawable.js';
-import { algorithmModelOf, impliedProcesses } from '../../model/model-of.js';
-import { assertTextbookAnswers } from '../../model/question.js';
-import { type ExecutionArgument, parseArguments } from '../../options/execution.js';
-import { figureNames } from '../../options/figure-names.js';
-import { inferredModel } from '../../options/inferred-model.js';
-import type { Drawn } from '../figure.js';
-import type { DrawRequest } from '../request.js';
-import { namesIn, styleFor } from '../style.js';
-import type { ByzantineSubject } from '../subjects/subject.js';
-import { sourcesOf } from '../subjects/written-executions.js';
+import { type DrawnStep, single, strip } from '../../draw/model/picture.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Run } from '../../model/events/run.js';
+import { unfold } from '../../model/events/unfold.js';
+import { type AlgorithmModel, forgeriesIn } from '../../model/failures/adversary.js';
+import { executionFault } from '../../model/failures/execution-fault.js';
+import { quotedNamed } from '../../model/notation/notation.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
+import { ringFacts } from '../../report/figure-content/facts.js';
+import { hasBlanks } from '../../report/figure-content/hidden-parts.js';
+import { visible } from '../../support/text/escape.js';
+import { ringOf, windowsOf } from '../byzantine.js';
+import { usageError } from '../framework/command-error.js';
+import { SUBJECTS } from '../framework/declare/subjects.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
+import { assertChainDrawable } from '../framework/output/drawable.js';
+import { algorithmModelOf, impliedProcesses } from '../model/model-of.js';
+import { assertTextbookAnswers } from '../model/question.js';
+import { type ExecutionArgument, parseArguments } from '../options/execution.js';
+import { figureNames } from '../options/figure-names.js';
+import { inferredModel } from '../options/inferred-model.js';
+import { blanksError, type Drawn } from './figure.js';
+import type { DrawRequest } from './request.js';
+import { namesIn, styleFor } from './style.js';
+import { sourcesOf } from './subjects/written-executions.js';
+
+/** Byzantine executions in the operands, or the Byzantine proof, which may be in a file. */
+export type ByzantineInput =
+  | { readonly kind: 'byzantine'; readonly form: 'executions' }
+  | { readonly kind: 'byzantine'; readonly form: 'proof'; readonly file: InputFile | undefined };
 
 /**
- * Reads and draws a subject with Byzantine failures. It has no chain, and so only one figure.
+ * The branch of `draw` for Byzantine failures, which reads, checks and draws its input by itself.
+ * Such input has no chain, so there is no part to select and no figure to choose.
  * @throws CommandError
  */
 export async function drawByzantine(
   context: Context,
-  { isProof, file }: ByzantineSubject,
+  input: ByzantineInput,
   request: DrawRequest,
 ): Promise<Drawn> {
-  const drawn = isProof ? await drawRing(context, file, request) : drawForgeries(context, request);
+  const drawn =
+    input.form === 'proof'
+      ? await drawRing(context, input.file, request)
+      : drawForgeries(context, request);
   if (request.figure === 'animation') {
     throw usageError('--animate requires a chain');
+  }
+  if (hasBlanks(request.style)) {
+    throw blanksError();
   }
   return drawn;
 }
@@ -45,13 +57,13 @@ export async function drawByzantine(
 async function drawRing(
   context: Context,
   file: InputFile | undefined,
-  { input, style }: DrawRequest,
+  { input, highlight, style }: DrawRequest,
 ): Promise<Drawn> {
   const processes = input.processes ?? (file ? undefined : impliedProcesses(input.faulty));
   const checked = await windowsOf(context, { ...input, processes }, file);
 
   // The option itself has been rejected by now, but a suffix such as |p1 also sets a highlight.
-  if (style.highlight !== undefined) {
+  if (highlight !== undefined) {
     const [problem, hint] = SUBJECTS.windows;
     throw usageError(`--highlight ${problem}`, hint);
   }
