@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Diagnostic } from '../../../src/support/input/diagnostic.js';
 import { editedLines } from '../../../src/support/input/fix.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, IS_THOROUGH, law } from '../../law.js';
 import { draftsOf, PROOFS } from './drafts.js';
 
 /** The first error of a draft, and the draft after its fix. */
@@ -47,7 +47,7 @@ const FORMS = [PROOFS.plain, PROOFS.pieces, PROOFS['one line'], PROOFS['own name
 const slipsOf = (lines: readonly string[]) => draftsOf(lines).filter(({ line }) => line);
 const anySlip = fc.oneof(...FORMS.map((lines) => fc.constantFrom(...slipsOf(lines))));
 
-law([anySlip, fc.constantFrom(...Object.keys(SPELLINGS))], { numRuns: draws(400) })(
+law([anySlip, fc.constantFrom(...Object.keys(SPELLINGS))], { numRuns: IS_THOROUGH ? 400 : 20 })(
   'the same slip gets the same fix in every spelling',
   async ({ lines }, spelling) => {
     const spelled = (text: string) =>
