@@ -62,7 +62,7 @@ export interface OpenProof extends ProofFile {
   readonly options: Partial<ModelOptions> & QuestionOptions;
 }
 
-export interface ProofStatus {
+interface ProofStatus {
   readonly name: CheckedChain['status'];
   /** Keeps a figure from passing for a finished proof. It is empty if that is not necessary. */
   readonly note: string;
