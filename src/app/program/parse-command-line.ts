@@ -4,12 +4,12 @@ import type { CommandHost } from '../../commands/framework/host/host.js';
 import { versionText } from '../../commands/framework/host/version.js';
 import { commandsToLoad, declareProgram, withDescendants } from './declare-program.js';
 import { useShortHelp } from './help/help.js';
-import type { Action } from './run-action.js';
+import type { ParsedAction } from './run-action.js';
 import type { UsageContext } from './usage/suggestion.js';
 
 /** What a command line asks for. A hint for an error is about its `culprit`. */
 export type ParsedLine =
-  | { readonly kind: 'action'; readonly action: Action; readonly culprit: CommandUnknownOpts }
+  | { readonly kind: 'action'; readonly action: ParsedAction; readonly culprit: CommandUnknownOpts }
   | { readonly kind: 'error'; readonly error: unknown; readonly culprit: CommandUnknownOpts }
   /** Help or the version. It is an error if it is shown because a subcommand is missing. */
   | { readonly kind: 'help'; readonly text: string; readonly isError: boolean };
@@ -23,7 +23,7 @@ export async function parseCommandLine(
   const written: string[] = [];
   const program = newProgram((text) => written.push(text));
 
-  let action: Action | undefined;
+  let action: ParsedAction | undefined;
   const toAction: ToAction =
     (result, reply) =>
     async (...parsed) => {

@@ -20,7 +20,7 @@ export interface Answers {
 }
 
 /** A command that commander has parsed, and that is ready to run. */
-export interface Action {
+export interface ParsedAction {
   readonly command: CommandUnknownOpts;
   /** Selects the facts that a scenario records. */
   readonly result: ResultOf;
@@ -31,7 +31,7 @@ export interface Action {
  * Runs a command, between the checks that all commands share.
  * @throws CommandError
  */
-export async function runAction(context: ProgramContext, action: Action): Promise<Answers> {
+export async function runAction(context: ProgramContext, action: ParsedAction): Promise<Answers> {
   const { command, result } = action;
   const rules = await checkOptions(command, context.files);
   context.setOptionRules(rules);

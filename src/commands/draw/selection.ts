@@ -5,7 +5,7 @@ import { usageError } from '../framework/command-error.js';
 /* Parses the options that point into a chain. `places.ts` finds the places once it is known. */
 
 /** An index, an execution or a label, or digits whose meaning depends on the chain. */
-export type Place = ChainPlace | IndexOrInputs;
+export type TypedPlace = ChainPlace | IndexOrInputs;
 
 /** Digits such as 100, which may be an index or the inputs of an execution. */
 export interface IndexOrInputs {
@@ -15,8 +15,8 @@ export interface IndexOrInputs {
 
 /** The executions `from` to `to`, inclusive. */
 export interface PlaceRange {
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: TypedPlace;
+  readonly to: TypedPlace;
 }
 
 /** The part of a chain to draw. */
@@ -29,7 +29,7 @@ export interface Selection extends PlaceRange {
  * @throws CommandError if the selection is invalid for any chain
  */
 export function selectionOf(options: {
-  readonly at: Place | undefined;
+  readonly at: TypedPlace | undefined;
   readonly link: bigint | undefined;
   readonly strip: string | undefined;
 }): Selection | undefined {
@@ -96,7 +96,7 @@ const STARTS_WITH_NAME = /^\s*[^\s\d.+-]/;
 const STARTS_WITH_INPUTS = /^\s*\d+(?:\^|[²-⁹]|\s+p)/i;
 
 /** Parses a place. Returns undefined for a mistyped index, such as `-1` or `2.5`. */
-export function parsePlace(text: string): Place | undefined {
+export function parsePlace(text: string): TypedPlace | undefined {
   if (INDEX.test(text)) {
     const index = BigInt(text);
     return INPUTS.test(text) ? { index, inputs: text } : index;
@@ -104,6 +104,6 @@ export function parsePlace(text: string): Place | undefined {
   return STARTS_WITH_NAME.test(text) || STARTS_WITH_INPUTS.test(text) ? text : undefined;
 }
 
-export function isAmbiguous(place: Place | undefined): place is IndexOrInputs {
+export function isAmbiguous(place: TypedPlace | undefined): place is IndexOrInputs {
   return typeof place === 'object';
 }

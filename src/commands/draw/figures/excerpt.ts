@@ -17,7 +17,7 @@ import { excerpt as cutExcerpt, type Excerpt } from '../../../similarity/chain/e
 import { inNames } from '../../../similarity/chain/name.js';
 import { assertChainDrawable } from '../../framework/output/drawable.js';
 import { askedPlaces, outOfRangeError } from '../places.js';
-import type { DrawRequest, FigureStyle } from '../request.js';
+import type { DrawRequest, DrawStyle } from '../request.js';
 import { namesIn, styleFor } from '../style.js';
 import type { ExcerptSubject } from '../subjects/subject.js';
 
@@ -27,7 +27,7 @@ interface PreparedExcerpt {
   readonly selected: Excerpt;
   /** The executions to draw, with the titles and signs that the figure shows. */
   readonly shown: Excerpt;
-  readonly style: FigureStyle;
+  readonly style: DrawStyle;
   readonly notesBefore: readonly string[];
 }
 
@@ -74,7 +74,7 @@ function present(
   excerpt: Excerpt,
   subject: ExcerptSubject,
   request: DrawRequest,
-): { readonly shown: Excerpt; readonly style: FigureStyle } {
+): { readonly shown: Excerpt; readonly style: DrawStyle } {
   const style = styleFor(subject, request);
   const isGenerated = subject.kind === 'computed' && subject.isGenerated;
 
