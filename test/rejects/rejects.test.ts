@@ -59,6 +59,7 @@ const ELSEWHERE: readonly Code[] = [
   'claim.unproven',
   'claim.few-rounds',
   'claim.late-deadline',
+  'claim.skipped',
   'chain.not-connected',
   'claim.gap',
   'execution.not-equal',

@@ -34,6 +34,8 @@ export interface CheckSettings extends ModelSettings {
 export interface CheckResult extends CheckVerdict {
   /** Whether this proves the lower bound for `model`. Always false with the claim `similar`. */
   readonly provesBound: boolean;
+  /** Whether `sameview verify` would pass it, which also takes the bound's number of rounds. */
+  readonly verified: boolean;
   /** Has an entry if the proof is unfinished or has too few rounds, unless that was asked for. */
   readonly warnings: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */
@@ -63,7 +65,14 @@ export async function check(
     if (!(error instanceof CommandError)) throw error;
     const diagnostic = inProgramWords(error.diagnostic);
     const verdict = isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid';
-    return { verdict, provesBound: false, diagnostics: [diagnostic], warnings: [], notes: [] };
+    return {
+      verdict,
+      verified: false,
+      provesBound: false,
+      diagnostics: [diagnostic],
+      warnings: [],
+      notes: [],
+    };
   }
 }
 
@@ -88,6 +97,7 @@ async function checked(
       ...(verdicts.length > 1 && {
         files: verdicts.map((it) => ({ ...it, provesBound: provesBound(it) })),
       }),
+      verified: verdicts.every(({ verified }) => verified),
       provesBound: verdicts.every(provesBound),
       // The program that built a chain has chosen its rounds.
       warnings: warnings

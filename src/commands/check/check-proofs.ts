@@ -2,10 +2,12 @@ import { type Answer, combineAnswers, listedAnswers } from '../../report/answer.
 import { GENERATED } from '../../report/chain/check-answer.js';
 import type { Context } from '../framework/host/context.js';
 import { isFolder } from '../framework/host/files.js';
-import { findProof } from '../proof/find-proof.js';
+import type { OrByzantine } from '../model/model-of.js';
+import { type FoundProof, findProof } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
 import { type CheckedProofs, checkFound } from './checkers.js';
 import { type CheckOptions, type CheckRequest, requestOf } from './request.js';
+import type { Requirement } from './requirement.js';
 
 /**
  * The command `check`, which the library calls too.
@@ -52,7 +54,7 @@ async function checkInputs(
   paths: readonly string[],
   request: CheckRequest,
 ): Promise<readonly CheckedProofs[]> {
-  const { requirement, settings, range } = request;
+  const { requirement, range } = request;
   if (requirement.isForMerge) {
     const { checkShard } = await import('./shard/check-shard.js');
     const answer = await checkShard(context, paths, request);
@@ -65,15 +67,23 @@ async function checkInputs(
   const answers: CheckedProofs[] = [];
   for (const path of paths.length > 0 ? paths : [undefined]) {
     const proof = await findProof(context, 'check', path, requirement, paths);
-    if (range) {
-      const { checkSizes } = await import('./check-sizes.js');
-      answers.push(await checkSizes(context, proof, request, range));
-    } else {
-      const answer = await checkFound(context, proof, settings);
-      answers.push({ ...answer, reports: [answer.data] });
-    }
+    answers.push(await checkProof(context, proof, request));
   }
   return answers;
+}
+
+/** Checks a proof for its one size, or for each size of a range. @throws CommandError */
+export async function checkProof(
+  context: Context,
+  proof: FoundProof<OrByzantine<Requirement>>,
+  request: CheckRequest,
+): Promise<CheckedProofs> {
+  if (request.range) {
+    const { checkSizes } = await import('./check-sizes.js');
+    return checkSizes(context, proof, request, request.range);
+  }
+  const answer = await checkFound(context, proof, request.settings);
+  return { ...answer, reports: [answer.data] };
 }
 
 function combinedAnswer(
@@ -88,5 +98,6 @@ function combinedAnswer(
   // The user has not named the files in a folder, so even a single verdict must name its file.
   const combined: Answer = hasFolder ? listedAnswers(answers) : combineAnswers(answers);
   const answer = isGenerated ? withUnreadInputNote(combined, context) : combined;
-  return { ...answer, reports, omission: range?.omission };
+  const verified = reports.every((report) => report.verified);
+  return { ...answer, data: { ...answer.data, verified }, reports, omission: range?.omission };
 }

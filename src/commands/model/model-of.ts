@@ -30,6 +30,11 @@ export interface ModelOptions {
 /** The model options of a command whose input can supply those that are missing. */
 export type StatedModel = { readonly [Key in keyof ModelOptions]?: ModelOptions[Key] | undefined };
 
+/** For a command that may require the whole bound, which then gives the default for the rounds. */
+export interface WholeBoundOption {
+  readonly isWholeBound?: boolean | undefined;
+}
+
 /** The model options of a command that runs an algorithm. */
 export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
   readonly failures?: AlgorithmFailures | undefined;

@@ -4,13 +4,14 @@ import type { Model } from '../../kernel/model/model.js';
 import { readExecution } from '../../proof/read/execution.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
+import { wholeBoundRounds } from '../../similarity/generate/provable.js';
 import { Reading } from '../../support/input/reading.js';
-import { modelOf, type StatedModel } from '../model/model-of.js';
+import { modelOf, type StatedModel, type WholeBoundOption } from '../model/model-of.js';
 import { type QuestionOptions, requiredProblem } from '../model/question.js';
 import { parseEndpoint } from './execution.js';
 
 /** Command-line requirements on a chain, besides its model. */
-export interface RequirementOptions extends QuestionOptions {
+export interface RequirementOptions extends QuestionOptions, WholeBoundOption {
   /** Without it, a chain is accepted for whatever it proves. */
   readonly claim?: Claim | undefined;
   readonly first?: number | undefined;
@@ -53,20 +54,30 @@ export function requirementsFrom(
 }
 
 /** The model and the problem with which a command reads a chain file, as `check` does. */
-export function modelRequirements(options: QuestionOptions & StatedModel): ChainRequirements {
+export function modelRequirements(
+  options: QuestionOptions & StatedModel & WholeBoundOption,
+): ChainRequirements {
+  const leavesRoundsOpen = options.isWholeBound && options.rounds === undefined;
   return {
-    model: requiredModel(options),
+    model: requiredModel(options, { leavesRoundsOpen }),
     problem: requiredProblem(options),
     origins: originsOf(options),
     ...(options.processes !== undefined && { replacesN: true }),
+    ...(leavesRoundsOpen && { leavesRoundsOpen }),
     ...(options.question.isByzantine && { isByzantine: true }),
   };
 }
 
 /** The required fields of the model. `rounds` defaults to f if f is given. */
-function requiredModel(options: StatedModel): Partial<Model> | undefined {
+function requiredModel(
+  options: StatedModel,
+  { leavesRoundsOpen }: Pick<ChainRequirements, 'leavesRoundsOpen'>,
+): Partial<Model> | undefined {
   const { processes: n, faulty: f, rounds = f, failures, values } = options;
-  if (n !== undefined && f !== undefined) return modelOf({ ...options, processes: n, faulty: f });
+  if (n !== undefined && f !== undefined) {
+    const model = modelOf({ ...options, processes: n, faulty: f });
+    return leavesRoundsOpen ? { ...model, rounds: wholeBoundRounds(model) } : model;
+  }
   const given = Object.entries({ n, f, rounds, failures, values }).filter(
     ([, value]) => value !== undefined,
   );

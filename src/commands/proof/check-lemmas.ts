@@ -5,10 +5,16 @@ import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/explain.js';
 import type { ReadProof } from '../../proof/lemmas/format/result.js';
+import { wholeBoundRounds } from '../../similarity/generate/provable.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
-import { impliedProcesses, modelError, withProcessesHint } from '../model/model-of.js';
+import {
+  impliedProcesses,
+  modelError,
+  type WholeBoundOption,
+  withProcessesHint,
+} from '../model/model-of.js';
 
 /** The kernel's verdict on a proof with lemmas, or its error in words. */
 type CheckedLemmas =
@@ -42,7 +48,7 @@ export async function checkLemmas(
 }
 
 /** The options that choose the model in which a proof is checked. */
-export interface ProofModelOptions {
+export interface ProofModelOptions extends WholeBoundOption {
   readonly processes?: number | undefined;
   readonly faulty?: number | undefined;
   readonly rounds?: number | undefined;
@@ -51,7 +57,7 @@ export interface ProofModelOptions {
 /** The model given by the options, or else the one that the proof declares. It may be invalid. */
 export function requestedModel(
   written: Model | undefined,
-  { processes, faulty, rounds }: ProofModelOptions,
+  { processes, faulty, rounds, isWholeBound }: ProofModelOptions,
 ): Model | undefined {
   const f = faulty ?? written?.f;
   const n = processes ?? written?.n ?? impliedProcesses(f);
@@ -59,9 +65,13 @@ export function requestedModel(
     return undefined;
   }
 
-  // As for a chain, -f also asks for f rounds, so that a file cannot choose an easier question.
-  const writtenRounds = faulty === undefined ? written?.rounds : undefined;
-  return { n, f, rounds: rounds ?? writtenRounds ?? f };
+  const usual = { n, f, rounds: f };
+  const defaultRounds = isWholeBound ? wholeBoundRounds(usual) : f;
+
+  // As for a chain, -f also asks for its rounds, so that a file cannot choose an easier question.
+  const hasOtherSize = faulty !== undefined || (isWholeBound && processes !== undefined);
+  const writtenRounds = hasOtherSize ? undefined : written?.rounds;
+  return { n, f, rounds: rounds ?? writtenRounds ?? defaultRounds };
 }
 
 /**
@@ -87,7 +97,8 @@ export async function proofModel(
 
   const { f, rounds } = model;
   const hasUnusualRounds = written && written.rounds !== written.f;
-  if (hasUnusualRounds && written.rounds !== rounds && options.rounds === undefined) {
+  const mayKeepRounds = options.rounds === undefined && !options.isWholeBound;
+  if (hasUnusualRounds && written.rounds !== rounds && mayKeepRounds) {
     await context.note(
       `note: the proof states rounds=${written.rounds}, but -f ${f} selects rounds=${f}\n` +
         `  hint: add -r ${written.rounds} to keep the proof's rounds\n`,

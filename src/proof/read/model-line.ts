@@ -5,7 +5,8 @@ import {
   modelFault,
 } from '../../kernel/model/model.js';
 import { chainProblem, type Validity } from '../../model/problem/problem.js';
-import { questionOf, statedProblem } from '../../model/problem/question.js';
+import { isPlainConsensus, questionOf, statedProblem } from '../../model/problem/question.js';
+import { wholeBoundRounds } from '../../similarity/generate/provable.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 
@@ -15,6 +16,8 @@ import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 export interface SuppliedModel extends Partial<Model> {
   /** Whether `n` replaces the one in the text. With `if-valid`, only if the model stays valid. */
   readonly overridesN?: boolean | 'if-valid' | undefined;
+  /** Whether a line without rounds means those of the whole bound, and not f. */
+  readonly defaultsToWholeBound?: boolean | undefined;
   /** The problem of a chain whose model states none. */
   readonly defaultProblem?: AgreementProblem | undefined;
 }
@@ -46,7 +49,7 @@ export function modelGrammar(version: number, supplied: SuppliedModel): ModelGra
 
 /** The supplied model, if it is valid and can replace the whole model line. */
 export function completeModel(supplied: SuppliedModel): Model | undefined {
-  const { overridesN: _, defaultProblem: __, ...model } = supplied;
+  const { overridesN: _, defaultProblem: __, defaultsToWholeBound: ___, ...model } = supplied;
   const isComplete = [model.n, model.f, model.rounds].every((it) => it !== undefined);
   return isComplete && !modelFault(model as Model) ? (model as Model) : undefined;
 }
@@ -65,12 +68,23 @@ export function isPartial(line: ModelLine): boolean {
 
 /** A line that has n and f is a whole model, so its other fields then get their own defaults. */
 export function chainModel(line: ModelLine, supplied: SuppliedModel): Model {
-  const model = { ...modelOfLine(line, isPartial(line) ? supplied : {}), ...problemOfLine(line) };
-  if (!supplied.overridesN) return model;
-  const resized = { ...model, n: supplied.n! };
-  const keepsOwnN =
-    supplied.overridesN === 'if-valid' && modelFault(withDefaultProblem(resized, supplied));
-  return keepsOwnN ? model : resized;
+  const stated = { ...modelOfLine(line, isPartial(line) ? supplied : {}), ...problemOfLine(line) };
+  const model = withSuppliedN(stated, supplied);
+
+  // For a problem such as atomic commit, f rounds may be provable although the bound has fewer.
+  const { problem } = withDefaultProblem(model, supplied);
+  const isConsensus = problem === undefined || isPlainConsensus(problem);
+  const usesBound = supplied.defaultsToWholeBound && line.word('rounds') === undefined;
+  return usesBound && isConsensus && !modelFault(model)
+    ? { ...model, rounds: wholeBoundRounds(model) }
+    : model;
+}
+
+function withSuppliedN(model: Model, supplied: SuppliedModel): Model {
+  const { n = model.n, overridesN } = supplied;
+  const resized = { ...model, n };
+  const isInvalid = overridesN === 'if-valid' && modelFault(withDefaultProblem(resized, supplied));
+  return overridesN && !isInvalid ? resized : model;
 }
 
 export function modelOfLine(line: ModelLine, defaults: Partial<Model> = {}): Model {

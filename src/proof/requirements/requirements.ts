@@ -36,6 +36,11 @@ export interface ChainRequirements {
    */
   readonly replacesN?: boolean | undefined;
   /**
+   * Whether a chain may state any rounds. If it states none, it gets those of the whole bound.
+   * @internal
+   */
+  readonly leavesRoundsOpen?: boolean | undefined;
+  /**
    * The options that set the fields of the model, so that an error can say which one to change.
    * @internal
    */
@@ -121,7 +126,8 @@ export function suppliedModel({ requirements = {}, processes }: ChainRequest): S
   const n = processes ?? (requirements.replacesN ? size.n : undefined);
   const override = n !== undefined && { n, overridesN: true };
   const defaultProblem = requirements.problem ?? stated;
-  return { ...size, ...(problem && { problem }), ...override, defaultProblem };
+  const wholeBound = requirements.leavesRoundsOpen && { defaultsToWholeBound: true };
+  return { ...size, ...(problem && { problem }), ...override, defaultProblem, ...wholeBound };
 }
 
 /** The model in which a chain is checked and the requirements on it, given its own model. */
@@ -159,8 +165,13 @@ export function modelMismatch(
   return key && { code: 'claim.model', path: [key], key, found };
 }
 
-function requiredOf(found: Model, { model = found, problem }: ChainRequirements): Partial<Model> {
-  return { ...model, ...(problem && { problem }) };
+function requiredOf(found: Model, requirements: ChainRequirements): Partial<Model> {
+  const { model = found, problem, leavesRoundsOpen } = requirements;
+  return {
+    ...model,
+    ...(problem && { problem }),
+    ...(leavesRoundsOpen && { rounds: found.rounds }),
+  };
 }
 
 function withDefaults(model?: Partial<Model>) {

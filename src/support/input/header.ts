@@ -163,6 +163,14 @@ export function readModelLine(
   };
 }
 
+/** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */
+export function normalizeModelLine(text: string): string {
+  return text
+    .toLowerCase()
+    .replaceAll(/[,;]/g, ' ')
+    .replaceAll(/(\s{0,9})=(\s{0,9})([^\s=]+)/g, '=$3$1$2');
+}
+
 function readField(word: string, at: Position, grammar: ModelGrammar): Field | Invalid {
   const { needed, optional, later = [], words, lists = [], aliases = {}, example } = grammar;
   const [, typedKey = '', value = ''] = /^([^=]+)=\s*(.+)/.exec(word) ?? [];

@@ -27,6 +27,9 @@ export class Reading {
   readonly #notes = new Map<string, ReadingNote>();
   readonly #guesses: ReadingGuess[] = [];
 
+  /** The unread lines above the header and after a code fence, by their numbers. @internal */
+  readonly skippedLines = new Map<number, string>();
+
   /** Whether a missing header is worth a note. It is not in a command-line argument. */
   expectsHeader = true;
 

@@ -9,6 +9,6 @@ export function withOwnJsonOption(argv: readonly string[]): readonly string[] {
     return at < 0 ? undefined : argv.toSpliced(at, words.length, own);
   };
   if (argv[0] === 'generate') return replaced(['--json'], '--format=json') ?? argv;
-  if (argv[0] !== 'check') return argv;
+  if (argv[0] !== 'check' && argv[0] !== 'verify') return argv;
   return replaced(['--format', 'json'], '--json') ?? replaced(['--format=json'], '--json') ?? argv;
 }

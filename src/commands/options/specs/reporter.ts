@@ -14,7 +14,7 @@ export const REPORTER = {
   flags: '--reporter <reporter>',
   description: 'report format',
   group: 'output',
-  common: ['check', 'scenarios'],
+  common: ['check', 'verify', 'scenarios'],
   ...oneOf(NAMES),
   default: 'human',
 } as const;

@@ -1,0 +1,39 @@
+import { CHECK_RESULT } from './check/result.js';
+import type { Declare } from './framework/declare/declaration.js';
+import { type HelpExample, withExamples } from './framework/declare/examples.js';
+import { pathArgument } from './framework/declare/option.js';
+import { type ResultOf, reportFields } from './framework/declare/result.js';
+import { askingQuestion } from './options/problem.js';
+import { withTable } from './options/with-options.js';
+import { VERIFY_OPTIONS } from './verify/option-table.js';
+import { verifyProofs } from './verify/verify-proofs.js';
+
+const HELP = `
+To grade, give -n and -f, because otherwise each file chooses its own model.
+A sketch, an unfinished chain, too few rounds and any warning all fail, with every reporter.
+Comments such as "# expect" never change the verdict. Use "sameview scenarios" to replay them.
+In a folder, a proof is found by its extension or by its header.
+`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Require the whole bound for one size', 'verify mine.chain -n 3 -f 1'],
+  ['Verify every proof in a folder, for several sizes', 'verify ./proofs -n 3..8'],
+  ['Verify a chain from a pipe', 'generate -n 4 -f 2 | sameview verify -'],
+];
+
+const VERIFY_RESULT: ResultOf = (answer) => ({
+  ...reportFields('verified')(answer),
+  ...CHECK_RESULT(answer),
+});
+
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
+    .description(
+      'Succeeds only if each path holds a proof, and each proof is a finished proof of the whole ' +
+        'lower bound. It reads files and reports errors as "check" does.',
+    )
+    .addArgument(pathArgument('[path...]', 'files, folders, or - for standard input'));
+  askingQuestion(withTable(baseCommand, VERIFY_OPTIONS))
+    .addHelpText('after', HELP)
+    .action(toAction(VERIFY_RESULT, (paths, options) => verifyProofs(context, paths, options)));
+};
