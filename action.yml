@@ -1,9 +1,24 @@
-name: Check scenarios or grade answers
-description: Replays a folder of scenarios, or grades the answers to an assignment, and annotates mistakes.
+name: Verify proofs, replay scenarios or grade answers
+description: Verifies proofs, replays a folder of scenarios, or grades the answers to an assignment, and annotates mistakes.
 inputs:
+  verify:
+    description: The files or folders of proofs to verify, one per line, instead of grading
+    default: ""
+  "n":
+    description: "With verify, the number of processes or a range such as 3..8 (default: each proof's own)"
+    default: ""
+  f:
+    description: "With verify, the maximum number of failures or a range (default: each proof's own)"
+    default: ""
+  failures:
+    description: With verify, the failure model, as for --failures
+    default: ""
   scenarios:
     description: A folder of scenarios to replay with --strict, instead of grading
     default: ""
+  forbid-unchecked:
+    description: With scenarios, set to true to fail if a proof or an expectation is not checked
+    default: "false"
   assignment:
     description: The assignment file (see "sameview schema assignment")
     default: homework.json
@@ -35,14 +50,29 @@ runs:
       shell: bash
       env:
         SCENARIOS: ${{ inputs.scenarios }}
+        FORBID_UNCHECKED: ${{ inputs.forbid-unchecked == 'true' && '--forbid-unchecked' || '' }}
         TRUST: ${{ inputs.trust == 'true' && '--trust' || '' }}
       run: |
         # A bare word could be the name of bundled scenarios.
         [[ $SCENARIOS == /* || $SCENARIOS == ?:* ]] || SCENARIOS=./$SCENARIOS
         node "$GITHUB_ACTION_PATH/bin/sameview.js" scenarios "$SCENARIOS" --strict \
-          ${TRUST:+--trust} --reporter github
+          ${FORBID_UNCHECKED:+--forbid-unchecked} ${TRUST:+--trust} --reporter github
+    - name: Verify the proofs
+      if: inputs.verify != ''
+      shell: bash
+      env:
+        PROOFS: ${{ inputs.verify }}
+        PROCESSES: ${{ inputs.n }}
+        MAX_FAILURES: ${{ inputs.f }}
+        FAILURE_MODEL: ${{ inputs.failures }}
+      run: |
+        paths=()
+        while read -r path; do [[ -z $path ]] || paths+=("$path"); done <<<"$PROOFS"
+        node "$GITHUB_ACTION_PATH/bin/sameview.js" verify --reporter github \
+          ${PROCESSES:+-n "$PROCESSES"} ${MAX_FAILURES:+-f "$MAX_FAILURES"} \
+          ${FAILURE_MODEL:+--failures "$FAILURE_MODEL"} -- "${paths[@]}"
     - name: Grade the answers
-      if: inputs.scenarios == ''
+      if: inputs.scenarios == '' && inputs.verify == ''
       shell: bash
       env:
         ASSIGNMENT: ${{ inputs.assignment }}

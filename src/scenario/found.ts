@@ -1,4 +1,4 @@
-import type { Warning } from '../report/warning.js';
+import type { Notice, Warning } from '../report/warning.js';
 import type { Diagnostic } from '../support/input/diagnostic.js';
 import type { ScenarioGroup } from './groups.js';
 import type { Scenario } from './scenario.js';
@@ -7,9 +7,8 @@ import type { Scenario } from './scenario.js';
 export interface ScenarioSearch {
   readonly found: readonly FoundScenario[];
   readonly broken: readonly BrokenScenario[];
-  /** Proofs whose faulty expectation is ignored, because it may be an ordinary comment. */
-  readonly forgiven: readonly BrokenScenario[];
-  readonly unchecked: readonly UncheckedFile[];
+  /** The files and comments that look as if they were checked, but are not. */
+  readonly unchecked: readonly Notice[];
   readonly warnings: readonly Warning[];
 }
 
@@ -31,12 +30,6 @@ export interface FoundScenario {
 export interface BrokenScenario {
   readonly manifest: string;
   readonly diagnostic: Diagnostic;
-}
-
-/** A proof without an expectation, or a file such as `a.chain.txt`, that no scenario checks. */
-export interface UncheckedFile {
-  readonly path: string;
-  readonly format: 'proof' | 'wrong-extension';
 }
 
 /** Whether the scenario comes with sameview, and so says nothing about the user's own files. */

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { commandsOf } from './command-line.js';
 import { differences, type ResultDifference } from './differences.js';
 import { mayExpectOldSketch } from './earlier-releases.js';
+import { verdictsIn } from './expectation.js';
 import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
 import { type PipelineResult, PipelineStopped } from './pipeline.js';
 import type { Scenario } from './scenario.js';
@@ -57,6 +58,10 @@ async function runAndCompare(
 ): Promise<Omit<ScenarioOutcome, 'seconds'>> {
   const result = await run(scenario, permissions, supervision);
   const changes = differences(result, scenario.expect);
+  if (changes.length === 0 && checksNothing(scenario, result)) {
+    const message = 'nothing was checked, because the options make "check" end without a verdict';
+    return { differences: [{ kind: 'other', message }], result };
+  }
 
   if (changes.length > 0 && result.exit === 0 && mayExpectOldSketch(scenario)) {
     const oldResult = await run(scenario, { ...permissions, ellipsesAreGaps: true }, supervision);
@@ -65,6 +70,12 @@ async function runAndCompare(
     }
   }
   return { differences: changes, result, needsOldEllipses: false };
+}
+
+/** A proof with a range of sizes expects only the exit code 0, which `--help` gives too. */
+function checksNothing({ expectedOnLine }: Scenario, { reports }: PipelineResult): boolean {
+  const hasVerdict = verdictsIn(reports.at(-1)?.facts).some(({ verdict }) => verdict !== undefined);
+  return expectedOnLine !== undefined && !hasVerdict;
 }
 
 /** Runs the scenario's commands in its directory, which is its folder unless it names another. */

@@ -80,3 +80,46 @@ test('the GitHub Action replays a folder strictly, and never the bundled scenari
   });
   expect(replay('grading').status).toBe(2);
 });
+
+/** Runs a step of the Action in the shared folder. */
+function runStep(position: number, inputs: Record<string, string>) {
+  return spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script(position)], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { PATH: process.env['PATH'], GITHUB_ACTION_PATH: ROOT, ...inputs },
+  });
+}
+
+const PROOF = `sameview/chain 1
+n=4 f=1
+α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}
+`;
+
+test.each([
+  ['', 0, 'notice'],
+  ['--forbid-unchecked', 1, 'error'],
+])('the GitHub Action annotates an unchecked proof (%s)', (FORBID_UNCHECKED, status, level) => {
+  const write = writerIn(folder);
+  write('mixed/checked.chain', `# expect: accepted\n${PROOF}`);
+  write('mixed/new.chain', PROOF);
+  expect(runStep(0, { SCENARIOS: 'mixed', FORBID_UNCHECKED })).toMatchObject({
+    status,
+    stdout: expect.stringContaining(`::${level} file=mixed/new.chain`),
+  });
+});
+
+test.each([
+  [{ PROOFS: 'my proofs\n-first.chain\n' }, 0, 'file=-first.chain'],
+  [{ PROOFS: 'my proofs', PROCESSES: '3..5', MAX_FAILURES: '1' }, 0, 'n=5'],
+  [{ PROOFS: 'my proofs', PROCESSES: '4', MAX_FAILURES: '2' }, 1, '::error file=my proofs/a.chain'],
+  [{ PROOFS: 'my proofs', FAILURE_MODEL: 'nonsense' }, 2, 'nonsense'],
+  [{ PROOFS: 'my proofs\nhalf.chain' }, 1, '::error file=half.chain'],
+])('the GitHub Action verifies %j with exit code %i', (inputs, status, words) => {
+  const write = writerIn(folder);
+  write('my proofs/a.chain', PROOF);
+  write('-first.chain', PROOF);
+  write('half.chain', 'n=3 f=1\nα^0 ~ α_1^0');
+  const result = runStep(1, inputs);
+  expect(result.stdout + result.stderr).toContain(words);
+  expect(result.status).toBe(status);
+});

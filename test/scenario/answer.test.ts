@@ -25,7 +25,6 @@ function answerFor(
   const search = {
     found: replayed.map(() => found),
     broken,
-    forgiven: [],
     unchecked: [],
     warnings,
   };

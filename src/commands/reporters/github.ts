@@ -7,21 +7,25 @@ import { visibleLines } from '../../support/text/escape.js';
 const MAX_ANNOTATIONS = 10;
 
 /** The findings as GitHub Actions workflow commands, which annotate the source lines. */
-export function github({ findings, warnings = [] }: Report): string {
+export function github({ findings, warnings = [], notices = [] }: Report): string {
   const errors = findings.filter((it) => 'diagnostic' in it);
-  const notices = findings.filter((it) => 'conclusion' in it);
-  return findings
-    .map(
+  // What was skipped comes first, so that GitHub does not drop it in favour of the successes.
+  const allNotices = [...notices, ...findings.filter((it) => 'conclusion' in it)];
+  const lines = [
+    ...notices.map(
+      (it) => problem('notice', it.source, it) + overflowNote(it, allNotices, 'notices'),
+    ),
+    ...findings.map(
       (it) =>
-        annotation(it) + overflowNote(it, errors, 'errors') + overflowNote(it, notices, 'notices'),
-    )
-    .concat(
-      warnings.map(
-        (it) => problem('warning', it.source, it) + overflowNote(it, warnings, 'warnings'),
-      ),
-    )
-    .map((line) => `${line}\n`)
-    .join('');
+        annotation(it) +
+        overflowNote(it, errors, 'errors') +
+        overflowNote(it, allNotices, 'notices'),
+    ),
+    ...warnings.map(
+      (it) => problem('warning', it.source, it) + overflowNote(it, warnings, 'warnings'),
+    ),
+  ];
+  return lines.map((line) => `${line}\n`).join('');
 }
 
 /** The last visible annotation gives the total. */
@@ -42,7 +46,7 @@ function annotation(finding: Finding): string {
 }
 
 function problem(
-  level: 'error' | 'warning',
+  level: 'error' | 'warning' | 'notice',
   source: string,
   { code, at, ...advice }: Diagnostic,
 ): string {

@@ -1,4 +1,5 @@
 import type { Finding, Report } from '../../report/answer.js';
+import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
 import { warningsText } from '../../report/warning.js';
 import { jsonDocument } from '../../support/text/json.js';
@@ -8,8 +9,10 @@ import { jsonDocument } from '../../support/text/json.js';
  * without points of its own is worth one. The format is specified at
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
-export function gradescope({ findings, total, warnings = [] }: Report): string {
-  const output = warningsText(warnings, PLAIN) || undefined;
+export function gradescope({ findings, total, warnings = [], notices = [] }: Report): string {
+  // A notice is no test, because that would count towards the score.
+  const skipped = notices.map((notice) => `${renderDiagnostic(notice, notice.source, PLAIN)}\n`);
+  const output = warningsText(warnings, PLAIN) + skipped.join('') || undefined;
   return jsonDocument({ score: total, output, tests: findings.map(testOf) });
 }
 

@@ -1,27 +1,34 @@
 import type { Finding, Report } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
-import { type Warning, warningsText } from '../../report/warning.js';
+import { type Notice, type Warning, warningsText } from '../../report/warning.js';
 import { groupBy } from '../../support/collections/groups.js';
 import { fixLines } from '../../support/input/fix.js';
 import { escapeXml } from '../../support/text/escape.js';
 
-/** The findings as a JUnit test suite, with one test case each. */
-export function junit({ command, findings, warnings = [] }: Report): string {
+/** The findings as a JUnit test suite, with one test case each. A notice is a skipped test. */
+export function junit({ command, findings, warnings = [], notices = [] }: Report): string {
   const failures = findings.filter((it) => 'diagnostic' in it).length;
-  const counts = `tests="${findings.length}" failures="${failures}" errors="0"`;
-  const names = testNames(findings);
+  const tests = [
+    ...findings,
+    ...notices.map((notice) => ({ source: notice.source, diagnostic: notice })),
+  ];
+  const skipped = notices.length > 0 ? ` skipped="${notices.length}"` : '';
+  const counts = `tests="${tests.length}" failures="${failures}" errors="0"${skipped}`;
+  const names = testNames(tests);
   // Most viewers show only the output of a test case, so a warning goes there if it has one.
   const passed = new Set(findings.filter((it) => 'conclusion' in it).map((it) => it.source));
   const bySource = groupBy(warnings, (it) => (passed.has(it.source) ? it.source : undefined));
   const others = bySource.get(undefined);
+  const results = [
+    ...findings.map((finding) => resultOf(finding, bySource.get(finding.source))),
+    ...notices.map(skippedResult),
+  ];
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="sameview" ${counts}>`,
     `  <testsuite name="${command}" ${counts}>`,
-    ...findings.flatMap((finding, i) =>
-      testCase(command, names[i]!, resultOf(finding, bySource.get(finding.source))),
-    ),
+    ...results.flatMap((result, i) => testCase(command, names[i]!, result)),
     ...(others ? [`    ${outputOf([], others)}`] : []),
     '  </testsuite>',
     '</testsuites>',
@@ -64,6 +71,11 @@ function testCase(command: string, name: string, result: string): readonly strin
 function outputOf(lines: readonly string[], warnings: readonly Warning[]): string {
   const all = [...lines, ...warningsText(warnings, PLAIN).split('\n').slice(0, -1)];
   return `<system-out>${all.map(escapeXml).join('\n')}</system-out>`;
+}
+
+function skippedResult(notice: Notice): string {
+  const lines = renderDiagnostic(notice, notice.source, PLAIN).split('\n');
+  return `<skipped message="${escapeXml(notice.message)}">${lines.map(escapeXml).join('\n')}</skipped>`;
 }
 
 function resultOf(finding: Finding, warnings: readonly Warning[] = []): string {

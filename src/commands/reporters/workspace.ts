@@ -23,5 +23,6 @@ export async function withWorkspacePaths(
     ...report,
     findings: await Promise.all(report.findings.map(moved)),
     warnings: await Promise.all((report.warnings ?? []).map(moved)),
+    notices: await Promise.all((report.notices ?? []).map(moved)),
   };
 }
