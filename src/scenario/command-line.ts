@@ -1,16 +1,18 @@
+import { resolveCommand } from '../support/input/command-aliases.js';
+
 /** Matches a pipe, or one word of a command line including its quotes. */
 const WORDS = /\||(?:'[^']*'|"[^"]*"|[^\s'"|])+/g;
 
 /**
- * The words of each command of a pipeline, without the program's name. Quotes keep words together,
- * as in a shell; no other character has a special meaning.
+ * The words of each command of a pipeline, without the program's name and with the command's alias
+ * resolved. Quotes keep words together, as in a shell; no other character has a special meaning.
  */
 export function commandsOf(run: string): readonly (readonly string[])[] {
   const commands: string[][] = [[]];
   for (const [word] of run.matchAll(WORDS))
     if (word === '|') commands.push([]);
     else commands.at(-1)?.push(word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
-  return commands.map(withoutProgram);
+  return commands.map(withoutProgram).map(resolveCommand);
 }
 
 /** Removes `sameview` or `npx sameview` from the start of a command. */

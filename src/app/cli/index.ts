@@ -7,6 +7,7 @@
 import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import { commandLineFault, commandsOf } from '../../scenario/command-line.js';
 import { bytesOf } from '../../support/input/bytes.js';
+import { resolveCommand } from '../../support/input/command-aliases.js';
 import type { Captured } from '../program/capture.js';
 import { capture } from '../program/capture.js';
 import { nodeHost } from './node-host.js';
@@ -48,7 +49,7 @@ export async function sameview(
   const bytes = typeof stdin === 'string' ? bytesOf(stdin) : stdin;
   const chunks = bytes instanceof Uint8Array ? [bytes] : bytes;
   const captured = await capture(
-    typeof line === 'string' ? commandsOf(line) : [line],
+    typeof line === 'string' ? commandsOf(line) : [resolveCommand(line)],
     (argv) => ({ ...nodeHost(processState, argv), ...(memory && { files: memory }) }),
     stdin === '' ? undefined : chunks,
   );

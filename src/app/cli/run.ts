@@ -2,6 +2,7 @@ import type { CommandError } from '../../commands/framework/command-error.js';
 import { Interrupted } from '../../commands/framework/host/context.js';
 import { reasonOf, unreadable, unwritable } from '../../commands/framework/host/files.js';
 import { EXIT, type Exit } from '../../commands/framework/host/host.js';
+import { resolveCommand } from '../../support/input/command-aliases.js';
 import { COMMANDS } from '../program/command-list.js';
 import { contextOf } from '../program/context.js';
 import { type Responded, reportError, respond } from '../program/respond.js';
@@ -14,10 +15,12 @@ import { shellHost } from './node-host.js';
  * @param onAnswer gets the answer after it has been written
  */
 export async function run(
-  argv: readonly string[],
+  typed: readonly string[],
   baseIo: Io,
   onAnswer?: (answered: Responded) => Promise<void>,
 ): Promise<Exit> {
+  const argv = resolveCommand(typed);
+
   // A command that only produces output has nothing left to do once its pipe is closed.
   const io = onlyProduces(argv)
     ? { ...baseIo, signal: AbortSignal.any([baseIo.signal, baseIo.closed]) }

@@ -1,7 +1,8 @@
-import type { Command, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import { type Command, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { Declare } from '../../commands/framework/declare/declaration.js';
 import { option, traitsOf } from '../../commands/framework/declare/option.js';
 import { type CommandHost, needsShell } from '../../commands/framework/host/host.js';
+import { commandNamed, OPTION_ALIASES } from '../../support/input/command-aliases.js';
 import { COMMANDS } from './command-list.js';
 import { groupOptions, HELP_LAYOUT } from './help/help.js';
 
@@ -56,7 +57,7 @@ export async function declareProgram(
 /** Returns the commands to load: the one being run, or those needed for help or completion. */
 export function commandsToLoad(argv: readonly string[]): readonly string[] {
   const [first = ''] = argv;
-  return ['help', 'completion'].includes(first) ? argv : [first];
+  return ['help', 'completion'].includes(first) ? argv.map(commandNamed) : [first];
 }
 
 export function withDescendants(command: CommandUnknownOpts): readonly CommandUnknownOpts[] {
@@ -86,6 +87,21 @@ function addSharedOptions(command: Command): void {
   addAlias(command, '--why', verbose, true);
 
   groupOptions(command);
+  addHiddenAliases(command);
+}
+
+/** Adds options such as `--n`, which parse and store their value as the original does. */
+function addHiddenAliases(command: Command): void {
+  for (const [short, flag] of OPTION_ALIASES) {
+    const original = command.options.find((declared) => declared.short === short);
+    if (original === undefined) {
+      continue;
+    }
+    const alias = new Option(`${flag} <count>`).hideHelp();
+    // Commander stores an option's value, and tells its listeners, under this name.
+    alias.name = () => original.name();
+    command.addOption(original.parseArg ? alias.argParser(original.parseArg) : alias);
+  }
 }
 
 /** If a command has the option `long`, adds one that sets it to `value`, with its conflicts. */

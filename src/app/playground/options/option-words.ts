@@ -1,3 +1,4 @@
+import { OPTION_ALIASES } from '../../../support/input/command-aliases.js';
 import type { DeclaredOption } from './declared.js';
 
 type Words = readonly string[];
@@ -22,10 +23,13 @@ function find(
   words: Words,
   { long, short, isSwitch }: OptionName,
 ): { readonly start: number; readonly length: number; readonly value: string } | undefined {
+  const alias = short && OPTION_ALIASES.get(short);
   for (const [start, word] of [...words.entries()].reverse()) {
-    if (word === long || word === short)
+    if (word === long || word === short || word === alias)
       return { start, length: isSwitch ? 1 : 2, value: isSwitch ? '' : (words[start + 1] ?? '') };
-    const prefix = [`${long}=`, short].find((it) => it && word.startsWith(it));
+    const prefix = [`${long}=`, alias && `${alias}=`, short].find(
+      (it) => it && word.startsWith(it),
+    );
     if (prefix) return { start, length: 1, value: word.slice(prefix.length) };
   }
   return undefined;

@@ -1,5 +1,6 @@
 import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { completionsFor } from '../../../../commands/options/completions.js';
+import { resolveCommand } from '../../../../support/input/command-aliases.js';
 
 /** A possible completion of the word at the cursor. */
 export interface Suggestion {
@@ -21,7 +22,8 @@ export function suggestions(
   program: CommandUnknownOpts,
   words: readonly string[],
 ): readonly Suggestion[] {
-  const [before, current] = splitLastWord(words);
+  const [typed, current] = splitLastWord(words);
+  const before = resolveCommand(typed);
   const isHelp = before[0] === 'help';
   const place = (isHelp ? before.slice(1) : before).reduce(nextState, {
     command: program,
