@@ -22,6 +22,7 @@ import { assertTextbookAnswers, type QuestionOptions } from '../model/question.j
 import { modelRequirements } from '../options/requirements.js';
 import { checkLemmas, proofModel } from '../proof/check-lemmas.js';
 import type { ProofFile } from '../proof/find-proof.js';
+import { renumberingOf } from '../proof/renumbering.js';
 
 /** A valid chain without gaps, and the status of the file that describes it. */
 export interface DescribedChain {
@@ -97,7 +98,7 @@ async function expandSketch(
   });
   if (checked.status === 'undecided') return { diagnostic: checked.diagnostic };
   if (checked.status !== 'rejected') return { ...checked, chain: expansionOf(checked) };
-  const diagnostic = await firstErrorOf(checked);
+  const diagnostic = await firstErrorOf(checked, renumberingOf(checked));
   if (isUnparsed(checked.faulty)) throw new CommandError(diagnostic, name);
   return { diagnostic, falseStep: falseStepOf(checked.faulty) };
 }

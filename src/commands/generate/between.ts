@@ -1,3 +1,4 @@
+import { writtenInputCount } from '../../proof/read/execution.js';
 import type { Content } from '../../report/answer.js';
 import { length } from '../../similarity/chain/derivation.js';
 import { groupedCount } from '../../support/text/count.js';
@@ -35,4 +36,16 @@ export async function betweenText(
     );
   }
   return chainText(chain, { ...options, format });
+}
+
+/** Replaces the default n with the number of inputs, if one of the two executions has them. */
+export function withWrittenProcesses(
+  options: OrByzantine<GenerateOptions>,
+): OrByzantine<GenerateOptions> {
+  const { between = [], faulty: f, rounds = f } = options;
+  const counts = between.map((text) => writtenInputCount(text, { f, rounds }));
+  return {
+    ...options,
+    processes: counts.find((count) => count !== undefined) ?? options.processes,
+  };
 }

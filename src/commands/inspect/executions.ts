@@ -2,7 +2,12 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import { count, range } from '../../support/text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { type ExecutionArgument, modelFor, parseArguments } from '../options/execution.js';
+import {
+  type ExecutionArgument,
+  firstOptionHint,
+  modelFor,
+  parseArguments,
+} from '../options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from '../options/inferred-model.js';
 /** The executions that `view` or `similar` is about. They are valid in the model. */
 export interface InspectedExecutions {
@@ -39,9 +44,20 @@ export function inspectedExecutions(
 }
 
 /** The process with this number, counted from 0. @throws CommandError if there is none */
-export function processIn({ model: { n }, first }: InspectedExecutions, number: number): number {
+export function processIn(
+  { model: { n }, executions, first }: InspectedExecutions,
+  number: number,
+): number {
   if (isWithin(number, first, first + n - 1)) return number - first;
-  throw usageError(`there is no process p${number}: ${range('process', first, first + n - 1)}`);
+
+  const mayCountFromOne =
+    first === 0 &&
+    number === n &&
+    executions.every(({ name, notation }) => name === undefined && !/p0\b/.test(notation));
+  throw usageError(
+    `there is no process p${number}: ${range('process', first, first + n - 1)}`,
+    mayCountFromOne ? firstOptionHint(n) : undefined,
+  );
 }
 
 function sizeMismatchError(first: number, second: number, source: string): CommandError {

@@ -72,7 +72,7 @@ export function parseArguments(
   return alone.map((read, i) => {
     const sized =
       read.kind === 'no-execution' ? readArgument(texts[i]!, { ...model, n }, first) : read;
-    return toArgument(sized, texts[i]!, sources[i]!, first);
+    return toArgument(sized, texts[i]!, sources[i]!, { ...model, n }, first);
   });
 }
 
@@ -83,7 +83,7 @@ export function parseArgument(
   model: KnownModel,
   first = 0,
 ): ExecutionArgument {
-  return toArgument(readArgument(given, model, first), textOf(given, first), source, first);
+  return toArgument(readArgument(given, model, first), textOf(given, first), source, model, first);
 }
 
 type ReadArgument = ReturnType<typeof readExecution>;
@@ -147,13 +147,20 @@ function toArgument(
   read: ReadArgument,
   text: string,
   source: string,
+  known: KnownModel,
   first: number,
 ): ExecutionArgument {
-  if (read.kind === 'invalid') throw new CommandError(read.diagnostic, source, text);
+  const errorOf = (diagnostic: Diagnostic): CommandError => {
+    const mayCountFromOne = first === 0 && diagnostic.code === 'execution.process-range';
+    const hint = mayCountFromOne ? numberingHint(text, known) : undefined;
+    return new CommandError({ ...diagnostic, ...(hint && { hint }) }, source, text);
+  };
+
+  if (read.kind === 'invalid') throw errorOf(read.diagnostic);
   if (read.kind === 'no-execution') throw noExecutionError(read, text);
   const { execution, columnOf, notation = formatNumbered(execution, first) } = read;
   const locate: ExecutionArgument['locate'] = (diagnostic, path) =>
-    new CommandError({ ...diagnostic, at: { line: 1, column: columnOf(path) } }, source, text);
+    errorOf({ ...diagnostic, at: { line: 1, column: columnOf(path) } });
   const errorAt: ExecutionArgument['errorAt'] = (fault, model) => {
     const explanation = {
       ...explainExecutionFault(fault, model, first),
@@ -162,6 +169,25 @@ function toArgument(
     return locate({ code: fault.code, at: undefined, ...explanation }, fault.path);
   };
   return { execution, notation, name: read.name, errorAt, locate };
+}
+
+const PROCESS_NUMBER = /(?<=p)\d+/gi;
+
+/** Suggests `--first 1` if every process in the text would then exist. */
+function numberingHint(text: string, model: KnownModel): string | undefined {
+  const renumbered = readArgument(text, model, 1);
+  if (renumbered.kind !== 'execution') {
+    return undefined;
+  }
+
+  const n = renumbered.execution.inputs.length;
+  const numbers = formatNumbered(renumbered.execution, 1).match(PROCESS_NUMBER) ?? [];
+  return numbers.every((number) => Number(number) <= n) ? firstOptionHint(n) : undefined;
+}
+
+/** The hint for a user who has named p_n, although the processes count from p0. */
+export function firstOptionHint(n: number): string {
+  return `to number the processes p1 to p${n}, add --first 1`;
 }
 
 const EXAMPLES = { n: '-n 4', f: '-f 1', r: '-r 2' } as const;

@@ -20,6 +20,7 @@ import { MAX_EXECUTIONS, tooManyExecutions } from '../framework/output/drawable.
 import type { ModelOptions } from '../model/model-of.js';
 import type { QuestionOptions } from '../model/question.js';
 import { modelRequirements } from '../options/requirements.js';
+import { renumberingOf } from './renumbering.js';
 
 /* The executions that a file's own names stand for, as in `view proof.chain A_{2,0}`. */
 
@@ -43,7 +44,7 @@ export async function readForNames(
     perform: (task, work) => perform(context, task, work),
   });
   if (checked.status === 'rejected') {
-    const diagnostic = await firstErrorOf(checked);
+    const diagnostic = await firstErrorOf(checked, renumberingOf(checked));
     if (isUnparsed(checked.faulty) || diagnostic.code === 'claim.model')
       throw new CommandError(diagnostic, name);
   }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
-import { explainFaults, type Hints } from '../faults/explain-fault.js';
+import { explainFaults, type Hints, ON_MODEL_LINE } from '../faults/explain-fault.js';
 import { causesOf } from './causes.js';
 import { asPieces } from './pieces.js';
 
@@ -17,19 +17,31 @@ export interface ChainAdvice {
   readonly hasCause: boolean;
 }
 
-/** Explains a rejected chain. This takes little time, because it tries no fixes. */
-export async function adviseOn(checked: RejectedChain, hints: Hints = 'all'): Promise<ChainAdvice> {
+/**
+ * Explains a rejected chain. This takes little time, because it tries no fixes.
+ * @param renumbering says how the author can number the processes from p1
+ */
+export async function adviseOn(
+  checked: RejectedChain,
+  hints: Hints = 'all',
+  renumbering = ON_MODEL_LINE,
+): Promise<ChainAdvice> {
   const pieces = await asPieces(checked);
   const shown = pieces ?? checked;
   const isInPieces = pieces !== undefined;
-  const causes = hints === 'all' ? causesOf(shown) : [];
+  const causes = hints === 'all' ? causesOf(shown, renumbering) : [];
   const asWritten =
     isInPieces &&
     explainFaults(checked.faulty, checked.requirements, 'few').map(({ code, at }) => ({
       code,
       at,
     }));
-  const [first, ...others] = explainFaults(shown.faulty, shown.requirements, hints).map(
+  const [first, ...others] = explainFaults(
+    shown.faulty,
+    shown.requirements,
+    hints,
+    renumbering,
+  ).map(
     (it, i): Diagnostic => ({
       ...it,
       ...(causes[i] && { hint: causes[i] }),
@@ -55,7 +67,10 @@ export async function withFix(
 }
 
 /** The first error of a chain that a command cannot use. */
-export async function firstErrorOf(checked: RejectedChain): Promise<Diagnostic> {
+export async function firstErrorOf(
+  checked: RejectedChain,
+  renumbering: string,
+): Promise<Diagnostic> {
   const faulty = { ...checked.faulty, faults: [checked.faulty.faults[0]] as const };
-  return (await adviseOn({ ...checked, faulty })).diagnostics[0];
+  return (await adviseOn({ ...checked, faulty }, 'all', renumbering)).diagnostics[0];
 }

@@ -19,7 +19,10 @@ import { codeIn, draftOf, lineNamingPn, linesIn } from '../fix/draft.js';
 import { slideNotationHint } from './slide-notation.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
-export function causesOf(checked: RejectedChain): readonly (string | undefined)[] {
+export function causesOf(
+  checked: RejectedChain,
+  renumbering: string,
+): readonly (string | undefined)[] {
   const { faulty, model, requirements, first, statements } = checked;
   const lines = linesIn(checked.source) ?? [];
   const noProof = once(() => whyNoProof(model!) ?? whySolvable(model!));
@@ -33,7 +36,10 @@ export function causesOf(checked: RejectedChain): readonly (string | undefined)[
     const deadEnd = deadEndHint(fault, { model: model!, requirements, first, noProof });
     if (i === 0 && mayLackLink({ code: codeOf(fault) }))
       return deadEnd ?? roundIndexHint(checked, lines) ?? statements?.breakOff();
-    return (i === 0 && numberingHint(fault, checked)) || (deadEnd ?? linkCause(fault, checked));
+    return (
+      (i === 0 && numberingHint(fault, checked, renumbering)) ||
+      (deadEnd ?? linkCause(fault, checked))
+    );
   });
 }
 
@@ -73,16 +79,17 @@ function roundIndexHint(
 }
 
 /** A link may fail only because its author counts from p1, which a later line then shows. */
-function numberingHint(fault: ChainFault, checked: RejectedChain): string | undefined {
+function numberingHint(
+  fault: ChainFault,
+  checked: RejectedChain,
+  renumbering: string,
+): string | undefined {
   const isLink = fault.kind === 'rejected' && 'standings' in fault.rejected.fault;
   const draft = isLink && draftOf(checked, fault);
   const line = draft && lineNamingPn(draft);
   if (!line) return undefined;
   const last = `p${checked.model!.n}`;
-  return (
-    `line ${line} names ${last}; to number the processes p1 to ${last}, add first=1 to the ` +
-    'model line'
-  );
+  return `line ${line} names ${last}; to number the processes p1 to ${last}, ${renumbering}`;
 }
 
 function linkCause(fault: ChainFault, checked: RejectedChain): string | undefined {

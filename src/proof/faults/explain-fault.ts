@@ -21,18 +21,25 @@ import type { ChainFault, FaultyChain } from './faults.js';
 /** With `few`, the reader is left to work out why a link is invalid. */
 export type Hints = 'all' | 'few';
 
-/** Turns every fault of a chain into a diagnostic, numbering processes as its text does. */
+/** The usual way to number a chain's processes from p1. */
+export const ON_MODEL_LINE = 'add first=1 to the model line';
+
+/**
+ * Turns every fault of a chain into a diagnostic, numbering processes as its text does.
+ * @param renumbering says how the author can number the processes from p1
+ */
 export function explainFaults(
   { faults, model, first = 0 }: FaultyChain,
   requirements: ChainRequirements,
   hints: Hints,
+  renumbering = ON_MODEL_LINE,
 ): readonly Diagnostic[] {
   return faults.map((fault) => {
     const it = explainFault(fault, model, requirements, hints, first);
     const isOneTooHigh =
       first === 0 && !it.at?.pointer && model && unknownProcess(fault) === model.n;
     if (!isOneTooHigh) return it;
-    const hint = `to number the processes p1 to p${model.n}, add first=1 to the model line`;
+    const hint = `to number the processes p1 to p${model.n}, ${renumbering}`;
     return { ...it, hint };
   });
 }

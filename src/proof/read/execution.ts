@@ -125,6 +125,22 @@ function syntaxError(
     : unexpected(fault, line.text, typedPosition(line, fault.column - 1), hint);
 }
 
+/** Finds the inputs even if the failures after them are invalid. */
+const INPUTS_BEFORE_FAILURE = /^\d+(?=\s+p\d+[@!?])/;
+
+/** Returns the number of inputs in a text such as `0000 p0@1` or `0^4`, unless it depends on n. */
+export function writtenInputCount(text: string, model: KnownModel): number | undefined {
+  const syntax = parseTyped(text);
+  switch (syntax.kind) {
+    case 'parsed':
+      return syntax.execution.inputs.length;
+    case 'pattern':
+      return inputsIn(syntax.pattern, model);
+    case 'invalid':
+      return INPUTS_BEFORE_FAILURE.exec(text)?.[0].length;
+  }
+}
+
 /** The number of inputs that a pattern writes out, as in `1^2 0^2`. */
 function inputsIn({ start }: ExecutionPattern, model: KnownModel): number | undefined {
   if (start.kind !== 'inputs') return undefined;

@@ -60,7 +60,7 @@ test.each([
   ['X_v := v^n\nX_0 ≈ X_1', /an input cannot be a variable/],
   ['X_v := v v v p0@1\nX_0 ≈ X_1', /an input cannot be a variable/],
   ['α^i ~ α_1^i, β^i ~ β_1^i', /a second statement/],
-  ['n=3 f=1 first=1\nA_j := 000 p3@1:p_0..p_j\nA_j ~ A_j', /no p_0, because first=1/],
+  ['n=3 f=1 first=1\nA_j := 000 p3@1:p_0..p_j\nA_j ~ A_j', /no p_0, .* numbered from 1/],
 ])('%j is rejected with its cause', async (text, cause) => {
   expect(await outcomeOf(text)).toMatch(cause);
 });

@@ -20,6 +20,7 @@ import {
 } from '../../framework/output/drawable.js';
 import { assertSameProblem } from '../../model/question.js';
 import { modelRequirements } from '../../options/requirements.js';
+import { renumberingOf } from '../../proof/renumbering.js';
 import {
   type ChainExtent,
   extentUpTo,
@@ -125,7 +126,10 @@ async function explainError({
   }
 
   const { firstErrorOf } = await import('../../../proof/advice/advise.js');
-  return { diagnostic: await firstErrorOf(checked), falseStep: falseStepOf(checked.faulty) };
+  return {
+    diagnostic: await firstErrorOf(checked, renumberingOf(checked)),
+    falseStep: falseStepOf(checked.faulty),
+  };
 }
 
 /** Says that a file is no finished proof, unless an invalid link in the figure shows that. */
