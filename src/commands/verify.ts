@@ -12,7 +12,8 @@ const HELP = `
 To grade, give -n and -f, because otherwise each file chooses its own model.
 A sketch, an unfinished chain, too few rounds and any warning all fail, with every reporter.
 Comments such as "# expect" never change the verdict. Use "sameview scenarios" to replay them.
-In a folder, a proof is found by its extension or by its header.
+In a folder, a proof is found by its extension or by its header. Hidden folders and node_modules
+are skipped, unless you name them.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [

@@ -1,9 +1,11 @@
 import { symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { run } from '../../../src/app/cli/run.js';
 import { check } from '../../../src/app/library/check.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
+import { testIo } from '../../io.js';
 import { posixTest } from '../../law.js';
 
 const folder = emptyFolder();
@@ -65,6 +67,12 @@ test('a verdict on a wrong proof names its size, and has the fix that check has'
   const { diagnostics } = await report('check -', stdin);
   expect(diagnostics[0].fix).toBeDefined();
   expect((await report('verify -', stdin)).files[0].diagnostics).toEqual(diagnostics);
+});
+
+test('the verdict is the last line on the screen, even if there are notes', async () => {
+  const io = testIo({ stdin: `My proof\n${PROOF}` });
+  await run(['verify', '-'], { ...io, stderr: io.stdout });
+  expect(io.written.stdout).toMatch(/note: ignored the text(?:.|\n)*\nverified: 1 proof\n$/);
 });
 
 test('a pipe is only verified if it is named', async () => {
