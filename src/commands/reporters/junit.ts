@@ -75,7 +75,8 @@ function outputOf(lines: readonly string[], warnings: readonly Warning[]): strin
 
 function skippedResult(notice: Notice): string {
   const lines = renderDiagnostic(notice, notice.source, PLAIN).split('\n');
-  return `<skipped message="${escapeXml(notice.message)}">${lines.map(escapeXml).join('\n')}</skipped>`;
+  const body = lines.map(escapeXml).join('\n');
+  return `<skipped message="${escapeXml(notice.message)}">${body}</skipped>`;
 }
 
 function resultOf(finding: Finding, warnings: readonly Warning[] = []): string {

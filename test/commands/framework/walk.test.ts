@@ -60,7 +60,7 @@ describe.skipIf(process.platform === 'win32')('with symbolic links', () => {
     expect(paths).toEqual(expect.arrayContaining(filesIn(reachable(subfolders))));
   });
 
-  test("linked files stay separate, dangling links are marked, and editors' files are left out", async () => {
+  test("linked files and dangling links are listed, apart from editors' files", async () => {
     write('a', '');
     write('._a', '');
     const targets = { b: 'a', gone: 'nowhere', loop: 'loop', '.#a': 'user@host' };
