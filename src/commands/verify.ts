@@ -2,7 +2,6 @@ import { CHECK_RESULT } from './check/result.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { pathArgument } from './framework/declare/option.js';
-import { type ResultOf, reportFields } from './framework/declare/result.js';
 import { askingQuestion } from './options/problem.js';
 import { withTable } from './options/with-options.js';
 import { VERIFY_OPTIONS } from './verify/option-table.js';
@@ -22,11 +21,6 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Verify a chain from a pipe', 'generate -n 4 -f 2 | sameview verify -'],
 ];
 
-const VERIFY_RESULT: ResultOf = (answer) => ({
-  ...reportFields('verified')(answer),
-  ...CHECK_RESULT(answer),
-});
-
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -36,5 +30,5 @@ export const declare: Declare = (command, context, toAction) => {
     .addArgument(pathArgument('[path...]', 'files, folders, or - for standard input'));
   askingQuestion(withTable(baseCommand, VERIFY_OPTIONS))
     .addHelpText('after', HELP)
-    .action(toAction(VERIFY_RESULT, (paths, options) => verifyProofs(context, paths, options)));
+    .action(toAction(CHECK_RESULT, (paths, options) => verifyProofs(context, paths, options)));
 };

@@ -36,7 +36,7 @@ export const TABS: readonly Tab[] = [
           'ends in -p1 or -p2, and see which link breaks. To build your own, choose Start empty.',
       },
     ],
-    commands: /^check$/,
+    commands: /^(check|verify)$/,
     files: /\.(chain|windows|simplices)$/,
   },
   {
@@ -87,7 +87,7 @@ export const TABS: readonly Tab[] = [
           'or “restore” to see why it is needed, or raise -n to 100.',
       },
     ],
-    commands: /^(check|expand)$/,
+    commands: /^(check|verify|expand)$/,
     files: /\.proof$/,
   },
   {
@@ -147,6 +147,7 @@ export const EXAMPLES: readonly { readonly title: string; readonly example: stri
   { title: 'Two generals cannot agree', example: 'generals-by-hand' },
   { title: 'One Byzantine process out of three', example: 'liars-by-hand' },
   { title: 'The proof for 100 processes', example: 'proof-n100' },
+  { title: 'Verify a chain that has too few rounds', example: 'too-few-rounds' },
   { title: 'FloodSet stops a round too early', example: 'refute-floodset-a-round-short' },
   { title: 'Two rounds of voting, in TypeScript', example: 'refute-my-module' },
   { title: 'Rolling back after a bank crashes', example: 'recover-imported-log' },

@@ -65,7 +65,7 @@ export function withDescendants(command: CommandUnknownOpts): readonly CommandUn
 }
 
 const STRICT_CHECK =
-  'forbid lenient syntax and gaps; to fail on an unfinished proof, use --claim bound';
+  'forbid lenient syntax and gaps; to fail on an unfinished proof, use "sameview verify"';
 
 /** Adds the options that follow from a command's own. No command has to handle them itself. */
 function addSharedOptions(command: Command): void {

@@ -28,7 +28,9 @@ export function rethrow(error: unknown): never {
 
 /** A quotation is a command line or the user's text. */
 function translated(words: string): string {
-  const parts = words.split(/("[^"]*"|sameview [a-z]+ .*)/);
+  // The library has no function `verify`.
+  const withFlags = words.replace('use "sameview verify"', 'add --claim bound');
+  const parts = withFlags.split(/("[^"]*"|sameview [a-z]+ .*)/);
   return parts.map((it, i) => (i % 2 === 0 ? it.replace(FLAG, property) : it)).join('');
 }
 

@@ -51,6 +51,7 @@ export function useShortHelp(command: CommandUnknownOpts, manual = "sameview's f
 /** The commands for the three main uses, each with its usual arguments. */
 const MAIN_USES = `Check a proof:
   sameview check mine.chain            check a chain or a proof
+  sameview verify mine.chain -f 1      require a finished proof of the bound
   sameview new chain -o mine.chain     start one of your own
   sameview generate -n 3 -f 1          write the textbook's chain
   sameview explore mine.chain          step through a proof in your browser

@@ -3,7 +3,15 @@ import { didYouMean, type UsageContext } from './suggestion.js';
 
 /* What a user meant by an option or a value that belongs to another command about the proof. */
 
-const SIBLINGS: readonly string[] = ['check', 'draw', 'generate', 'expand', 'explore', 'worksheet'];
+const SIBLINGS: readonly string[] = [
+  'check',
+  'verify',
+  'draw',
+  'generate',
+  'expand',
+  'explore',
+  'worksheet',
+];
 
 /** Offers the same command line with the first sibling that accepts it. */
 export async function siblingHint(context: UsageContext): Promise<string | undefined> {

@@ -1,0 +1,46 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { check } from '../../../src/app/library/check.js';
+import { drawingCommands, exploreCommands } from '../../../src/app/playground/result/drawing.js';
+import { pipeline } from '../../app/cli/pipeline.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { sharedFolder } from '../../folder.js';
+import { shareScenarioWorker } from '../../scenario/shared-worker.js';
+
+shareScenarioWorker();
+
+const folder = sharedFolder();
+const UNFINISHED = 'sameview/chain 1\nn=3 f=1\n000\n~p1 000 p0@1-p2\n';
+
+test('the hint for an unfinished chain names verify, but in the library it names an option', async () => {
+  const { stderr } = await sameview('check -', { stdin: UNFINISHED });
+  expect(stderr).toContain('use "sameview verify" to make this an error');
+
+  const { warnings } = await check(UNFINISHED);
+  expect(warnings.map(({ hint }) => hint)).toEqual([
+    "add claim: 'bound' to make this an error, or add claim: 'similar' if it is intended",
+  ]);
+});
+
+test('an option that only check has is said to belong to check', async () => {
+  const { stderr } = await sameview('verify - --allow-gaps', { stdin: UNFINISHED });
+  expect(stderr).toContain('that belongs to check');
+});
+
+test('the playground shows the chain of verify as it shows that of check', () => {
+  const args = ['mine.chain', '-n', '3'];
+  expect(drawingCommands([['verify', ...args]], undefined, 500)).toEqual([
+    ['draw', ...args, '--format', 'svg', '--width', '500'],
+  ]);
+  expect(exploreCommands([['verify', ...args]])).toEqual([['explore', ...args]]);
+});
+
+test('an update warns if a scenario that only expected verify to succeed loses its proof', async () => {
+  const scenario = { format: 'sameview/scenario', version: 1, run: 'verify a.chain', expect: {} };
+  writeFileSync(join(folder, 'scenario.json'), JSON.stringify(scenario));
+  writeFileSync(join(folder, 'a.chain'), UNFINISHED);
+
+  const { stdout, stderr } = await pipeline([['scenarios', '.', '--update']], folder);
+  expect(stdout + stderr).toContain('scenario.lost-proof');
+});
