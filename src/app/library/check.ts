@@ -34,8 +34,11 @@ export interface CheckSettings extends ModelSettings {
 export interface CheckResult extends CheckVerdict {
   /** Whether this proves the lower bound for `model`. Always false with the claim `similar`. */
   readonly provesBound: boolean;
-  /** Whether `sameview verify` would pass it, which also takes the bound's number of rounds. */
-  readonly verified: boolean;
+  /**
+   * Whether `sameview verify` would pass it, which also takes the bound's number of rounds. `check`
+   * always sets it. It is optional so that a program's own `CheckResult` values need not have it.
+   */
+  readonly verified?: boolean;
   /** Has an entry if the proof is unfinished or has too few rounds, unless that was asked for. */
   readonly warnings: readonly Diagnostic[];
   /** The corrections and guesses that were made while reading the text. */

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { check } from '../../../src/app/library/check.js';
-import { drawingCommands, exploreCommands } from '../../../src/app/playground/result/drawing.js';
+import { drawCommands, exploreCommands } from '../../../src/app/playground/result/drawing.js';
 import { pipeline } from '../../app/cli/pipeline.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
@@ -30,7 +30,7 @@ test('an option that only check has is said to belong to check', async () => {
 
 test('the playground shows the chain of verify as it shows that of check', () => {
   const args = ['mine.chain', '-n', '3'];
-  expect(drawingCommands([['verify', ...args]], undefined, 500)).toEqual([
+  expect(drawCommands([['verify', ...args]], undefined, 500)).toEqual([
     ['draw', ...args, '--format', 'svg', '--width', '500'],
   ]);
   expect(exploreCommands([['verify', ...args]])).toEqual([['explore', ...args]]);
