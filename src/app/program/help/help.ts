@@ -75,7 +75,6 @@ Generates, checks and draws the proof that consensus needs f+1 rounds.
 
 ${MAIN_USES}
 ${new Help().boxWrap(`Other commands: ${others.join(', ')}`, 80)}
-
 Run "sameview COMMAND -h" for its options, "sameview help notation" for the
 notation, or "sameview --help" for the full help.
 The manual is in ${manual}
