@@ -60,6 +60,7 @@ const COMMANDS = [
   'replicate',
   'replicate trace',
   'scenarios',
+  'verify',
 ] as const;
 
 const folder = sharedFolder();
