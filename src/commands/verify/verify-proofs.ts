@@ -31,7 +31,7 @@ export async function verifyProofs(
   if (operands.length === 0) {
     throw usageError(
       'nothing to verify: pass a file, a folder, or - for standard input',
-      'to check a generated chain, use "sameview check" with -n and -f',
+      'try "sameview verify FILE", or "sameview check -n 3 -f 1" for a generated chain',
     );
   }
 
