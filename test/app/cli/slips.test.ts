@@ -17,7 +17,7 @@ const SPLIT_EXECUTIONS = [
 
 const SLIPS = [
   'prove -n 3 -f 1',
-  'verify a.chain',
+  'verfy a.chain',
   'chekc a.chain',
   'help recover zigzg',
   'answer.chain',

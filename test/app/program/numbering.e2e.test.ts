@@ -30,6 +30,7 @@ const BYZANTINE = '-n 3 -f 1 --failures byzantine';
 const COMMANDS: Readonly<Record<string, readonly string[] | string>> = {
   generate: ['-n 3 -f 1', BYZANTINE],
   check: ['WRONG', 'WINDOWS'],
+  verify: ['WRONG'],
   solve: [
     '-n 3 -f 1 --chain OUT',
     '-n 3 -f 1 --format text -o OUT',
