@@ -44,7 +44,7 @@ test.each(Object.entries(PROOFS))(
       const human = await sameview('check -', { stdin });
       const library = await check(stdin);
       const complaints: Record<string, boolean> = {
-        human: human.exit !== 0 || human.stderr.includes('--claim bound'),
+        human: human.exit !== 0 || human.stderr.includes('"sameview verify"'),
         library: library.warnings.length + library.diagnostics.length > 0,
         editor: (await diagnose(stdin, 'chain', new AbortController().signal)).length > 0,
       };
