@@ -135,6 +135,15 @@ const PROOF = 'sameview/proof 1\nn=3 f=1 rounds=1\ntheorem:\n  for each other p,
 const TEXTBOOK = textbookProof({ n: 4, f: 2, rounds: 2 });
 const WINDOWS = formatWindows(lyingProof({ n: 3, f: 1 }, 'short')!);
 
+test('the title of a quick fix for two lines says what both become', async () => {
+  const editor = await Editor.open('answer.proof');
+  const wrong = TEXTBOOK.replaceAll('silence(p) from round 1', 'silence(p) from round rounds');
+  const [error] = await editor.write(wrong);
+  const [action] = await editor.askAt<CodeAction[]>('codeAction', error!.range.start.line, 0);
+  expect(action?.title).toMatch(/mean silence\(p\) from round 1 on line \d+, and undo silence/);
+  await editor.close();
+});
+
 test.each([
   ['answer.chain', '', 'format.syntax'],
   ['answer.proof', `${PROOF}    q proposes 1\n`, 'proof.unknown-name'],
