@@ -9,7 +9,7 @@ import { faultyIn } from '../../model/failures/omissions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { textReader } from '../../proof/read/plain-chain.js';
 import type { ChainHeader, StepConsumer } from '../../proof/read/step.js';
-import { suppliedModel } from '../../proof/requirements/requirements.js';
+import { claimOf, suppliedModel } from '../../proof/requirements/requirements.js';
 import type { Step } from '../../similarity/chain/chain.js';
 import { bytesOf } from '../../support/input/bytes.js';
 import type { Position } from '../../support/input/diagnostic.js';
@@ -58,6 +58,14 @@ export function readDraft(
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();
   const model = reader.consumer?.model;
   return model && { model, first: reading.first, steps, hasStatements };
+}
+
+/** The last step of a plain chain whose ends do not prove the bound yet. */
+export function openEndOf({ model, steps, hasStatements }: Draft): DraftStep | undefined {
+  const start = steps[0];
+  const end = steps.at(-1);
+  if (hasStatements || !start || !end) return undefined;
+  return claimOf(model, start.execution, end.execution) === 'bound' ? undefined : end;
 }
 
 /** The execution after a tap, or the reason why the model does not allow it. */

@@ -167,6 +167,12 @@ export class Editor {
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
+  /** Moves the cursor to the end of a line, without taking the focus. */
+  moveToEndOf(line: number): void {
+    const anchor = this.#view.state.doc.line(line).to;
+    this.#view.dispatch({ selection: { anchor }, scrollIntoView: true });
+  }
+
   /** Moves the cursor to an error and scrolls it into view. */
   goTo(error: ErrorMark): void {
     const { from } = rangeOf(this.#view.state.doc, error);

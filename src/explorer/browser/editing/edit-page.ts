@@ -1,11 +1,13 @@
 import { capitalize } from '../../../support/text/capitalize.js';
 import { type ChainSource, writtenSource } from '../../editable-text.js';
 import { checkSource, formatOf, sourceSubject } from '../../editing/check-source.js';
+import { openEndOf } from '../../editing/draft.js';
 import { Editor } from '../../editor/editor.js';
 import { languageOf } from '../../editor/language.js';
 import { packText, unpackText } from '../../editor/packed-text.js';
 import { Documents } from '../../editor/store/documents.js';
 import { isSameSession, type Session } from '../../editor/store/session.js';
+import { rejectionOf } from '../../embedded-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { fill, h, set } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
@@ -98,7 +100,7 @@ export class EditPage implements Mode {
       parent.postMessage(this.#sessionOf(text), '*');
     else {
       this.#select(text);
-      if (place === undefined) this.#showEditor(page?.link);
+      if (place === undefined) this.#showEditor(page);
       else void this.#explore(place);
     }
   };
@@ -141,16 +143,27 @@ export class EditPage implements Mode {
     this.follow();
   }
 
-  /** Opens the current document, with the cursor at a link. */
-  #showEditor(link?: bigint): void {
-    const { builder, editor } = this.#editing;
+  /** Opens the current document. `before` is the page from which the reader comes. */
+  #showEditor(before?: Mode): void {
     fill(this.element, this.#form);
     this.#editing.open(this.#original.file, this.#source.text);
-    const { steps = [] } = builder.draft ?? {};
-    // The explorer also counts the links inside a gap, which have no line.
-    const step = steps.some((it) => it.isGap) ? undefined : steps[Number(link)];
-    if (step) editor.goTo({ ...step.at, message: '' });
+    this.#placeCursor(before);
     this.#show();
+  }
+
+  /** Puts the cursor at the end of an unfinished chain, or else at the link that was on screen. */
+  #placeCursor(before: Mode | undefined): void {
+    const { builder, editor } = this.#editing;
+    const { draft } = builder;
+    if (draft === undefined) return;
+
+    const isRejected = before?.subject && rejectionOf(before.subject);
+    const end = isRejected ? undefined : openEndOf(draft);
+    // The explorer also counts the links inside a gap, which have no line.
+    const hasGaps = draft.steps.some((step) => step.isGap);
+    const viewed = hasGaps ? undefined : draft.steps[Number(before?.link)];
+    if (end) editor.moveToEndOf(end.at.line);
+    else if (viewed) editor.goTo({ ...viewed.at, message: '' });
   }
 
   /** Brings the page and the URL up to date with the current document. */

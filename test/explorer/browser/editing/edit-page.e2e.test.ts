@@ -75,6 +75,15 @@ const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
 const editFile = async (stdin: string, options = '') =>
   edit(`${await chromium.write(`explore -${options}`, { stdin })}#edit`, PHONE);
 
+const SILENT = 'sameview/chain 1\nn=4 f=1\n0000\n~ 0000 p0@1-p3\n~ 0000 p0@1-p2,p3\n~ 0000 p0@1\n';
+
+test('the editor opens at the end of an unfinished chain', async () => {
+  const visit = await chromium.explore('-', { stdin: SILENT });
+  await visit.click('Edit', 'link');
+  await hasStatus(visit, 'Valid so far');
+  expect(await visit.text('.cm-activeLine')).toBe('~ 0000 p0@1');
+});
+
 test('Edit opens the chain on the screen, and Documents has the edited one', async () => {
   const visit = await editFile(START);
   expect(await visit.text('.verdict.open')).toBe('Valid so far');
