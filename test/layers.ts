@@ -37,6 +37,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'check lemmas',
     'fix',
     'advice',
+    'next',
     'levels byzantine set-agreement',
     'plan',
     'index.ts',

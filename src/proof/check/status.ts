@@ -72,7 +72,7 @@ export async function statusOf(
   }
   const provesBound = claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
   const status = provesBound ? 'proof' : 'unfinished';
-  return { ...contents, status, model: verdict.model, verdict };
+  return { ...contents, status, model: verdict.model, verdict, source };
 }
 
 const PARTLY_READ = diagnosticOf(

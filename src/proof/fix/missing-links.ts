@@ -11,6 +11,7 @@ import { compare } from '../../similarity/link/comparison.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import type { Work } from '../../support/work.js';
+import type { ChainContents } from '../check/checked-chain.js';
 import {
   codeIn,
   type FaultyDraft,
@@ -85,7 +86,9 @@ function stepLike(
 }
 
 /** Returns a function that gives an execution the name that it has in a draft, if it has one. */
-function* namesIn(draft: FaultyDraft): Work<(execution: Execution) => string | undefined> {
+export function* namesIn(
+  draft: Pick<FaultyDraft, 'terms' | 'model'> & { readonly checked: ChainContents },
+): Work<(execution: Execution) => string | undefined> {
   const definitions = draft.checked.definitions!;
   const defined = yield* definedNames(definitions);
   const usesTextbook =

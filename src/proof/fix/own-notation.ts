@@ -6,14 +6,14 @@ import { type FaultyDraft, replacing, tokensOf } from './draft.js';
 import type { DraftToken } from './draft-terms.js';
 
 /** Spells plain notation as a draft's author does: in Unicode, ASCII, LaTeX or Typst. */
-export class OwnNotation {
+export class OwnNotation<Draft extends Pick<FaultyDraft, 'terms' | 'lines'> = FaultyDraft> {
   /** How the draft spells each letter, relation and sign without a witness. */
   readonly #spellings = new Map<string, string>();
   readonly #isLatex: boolean;
   readonly #hasScripts: boolean;
   readonly #hasParentheses: boolean;
 
-  constructor(readonly draft: FaultyDraft) {
+  constructor(readonly draft: Draft) {
     const signs = draft.terms.flatMap(({ sign, witness }) => (sign && !witness ? sign : []));
     for (const { text, typed } of [...tokensOf(draft, 'letter', 'relation'), ...signs].reverse())
       this.#spellings.set(text, typed.trim());

@@ -1,0 +1,94 @@
+import type { Crash, Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { others } from '../../model/notation/notation.js';
+import { canonical } from '../../model/notation/same-execution.js';
+
+/** Where a chain has got to, and what its links show about how the author goes on. */
+export interface Course {
+  readonly execution: Execution;
+  /** The input that every process must have at the end. */
+  readonly target: number;
+  /** The crashes by round, and then by age. In the induction, each serves the one before it. */
+  readonly stack: readonly StackedCrash[];
+  readonly habits: Habits;
+}
+
+export interface StackedCrash extends Crash {
+  /** Whether the change that this crash was hiding has been made. */
+  readonly hasServed: boolean;
+}
+
+/** The end from which the author works through the processes, once the chain has shown it. */
+interface Habits {
+  readonly inputs?: End | undefined;
+  readonly removals?: End | undefined;
+  readonly deliveries?: End | undefined;
+}
+
+export type End = 'lowest' | 'highest';
+
+/** Follows a valid chain from its start, which has equal inputs and no failures. */
+export function courseOf(model: Model, start: Execution, later: readonly Execution[]): Course {
+  const target = start.inputs[0] === 0 ? 1 : 0;
+  let course: Course = { execution: start, target, stack: [], habits: {} };
+  for (const written of later) {
+    const execution = canonical(written, model.rounds);
+    const stack = stackAfter(course, execution);
+    course = { execution, target, stack, habits: habitsAfter(course, execution) };
+  }
+  return course;
+}
+
+function stackAfter(before: Course, execution: Execution): readonly StackedCrash[] {
+  const crashes = new Map(execution.crashes.map((crash) => [crash.process, crash]));
+  const stack: StackedCrash[] = [];
+
+  let isChangeMade = changedInputs(before.execution, execution).length > 0;
+  for (const old of before.stack) {
+    const crash = crashes.get(old.process);
+    crashes.delete(old.process);
+    if (crash) {
+      const delay = crash.round - old.round || crash.reaches.length - old.reaches.length;
+      // An author who silences a process further has found a new use for its crash.
+      stack.push({ ...crash, hasServed: delay >= 0 && (old.hasServed || isChangeMade) });
+      isChangeMade ||= delay !== 0;
+    }
+  }
+
+  const added = [...crashes.values()].map((crash) => ({ ...crash, hasServed: false }));
+  return [...stack, ...added].sort((one, other) => one.round - other.round);
+}
+
+function habitsAfter({ execution: before, stack, habits }: Course, after: Execution): Habits {
+  const n = after.inputs.length;
+  const inputs = habits.inputs ?? endOf(changedInputs(before, after), [...after.inputs.keys()]);
+  const [crash] = after.crashes;
+  if (crash === undefined || after.crashes.length > 1) {
+    return { ...habits, inputs };
+  }
+
+  const receivers = others([], crash.process, n);
+  const missed = others(crash.reaches, crash.process, n);
+  const wasCorrect = stack.length === 0;
+  const wasSilent = stack[0]?.round === crash.round && stack[0].reaches.length === 0;
+  return {
+    inputs,
+    removals: habits.removals ?? (wasCorrect ? endOf(missed, receivers) : undefined),
+    deliveries: habits.deliveries ?? (wasSilent ? endOf(crash.reaches, receivers) : undefined),
+  };
+}
+
+function changedInputs(before: Execution, after: Execution): readonly number[] {
+  return [...after.inputs.keys()].filter((p) => before.inputs[p] !== after.inputs[p]);
+}
+
+/** Returns the end of the candidates that was chosen, if exactly one process was. */
+function endOf(chosen: readonly number[], candidates: readonly number[]): End | undefined {
+  if (chosen.length !== 1) {
+    return undefined;
+  }
+  if (chosen[0] === candidates[0]) {
+    return 'lowest';
+  }
+  return chosen[0] === candidates.at(-1) ? 'highest' : undefined;
+}

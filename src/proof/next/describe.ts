@@ -1,0 +1,86 @@
+import { truncatedNotation } from '../../model/notation/notation.js';
+import { type Names, processName } from '../../support/text/names.js';
+import type { NextStep, ProofGoal } from './next-step.js';
+
+const MAX_GOALS = 5;
+const MAX_INPUTS = 8;
+
+/** Says where a chain stands and lists its innermost goals, as a few lines of plain text. */
+export function describeNextStep(next: NextStep): readonly string[] {
+  const { execution, at, first, inputsLeft, goals } = next;
+  const names = { first };
+
+  const shown = goals.slice(-MAX_GOALS);
+  const heading =
+    shown.length < goals.length
+      ? `Open goals (the innermost ${shown.length} of ${goals.length}):`
+      : 'Open goals:';
+  const tree = shown.map((goal, depth) => {
+    const branch = depth === 0 ? '' : '└ ';
+    return `${'  '.repeat(Math.max(1, depth))}${branch}${describeGoal(goal, names)}`;
+  });
+
+  return [
+    `The chain is valid up to ${truncatedNotation(execution, names)} on line ${at.line}.`,
+    describeInputs(inputsLeft, names),
+    heading,
+    ...tree,
+  ];
+}
+
+function describeInputs(processes: readonly number[], names: Names): string {
+  if (processes.length === 0) {
+    return 'Every input has changed, but the chain must end without crashes.';
+  }
+  const listed = processes.slice(0, MAX_INPUTS).map((process) => processName(names, process));
+  const rest = processes.length - listed.length;
+  return `Inputs left to change: ${listed.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
+}
+
+/** Words a goal as an instruction with its reason. */
+export function describeGoal(goal: ProofGoal, names: Names): string {
+  return actionOf(goal, names) + reasonOf(goal, names);
+}
+
+function actionOf(goal: ProofGoal, names: Names): string {
+  const process = processName(names, goal.process);
+  switch (goal.kind) {
+    case 'change-input':
+      return `change ${process}'s input`;
+    case 'silence':
+      return `silence ${process} from round ${goal.round} on`;
+    case 'restore':
+      return `restore ${process}`;
+    case 'remove':
+    case 'deliver': {
+      const receiver = processName(names, goal.receiver);
+      return `${goal.kind} ${process}'s round-${goal.round} message to ${receiver}`;
+    }
+  }
+}
+
+function reasonOf(goal: ProofGoal, names: Names): string {
+  const subject = processName(names, 'receiver' in goal ? goal.receiver : goal.process);
+  switch (goal.reason) {
+    case 'input-left':
+    case 'one-at-a-time':
+      // The goals above and below these already explain them.
+      return '';
+    case 'nobody-hears':
+      return `, because no other process hears from ${subject} now`;
+    case 'would-reveal-input':
+      return ', or the others would see its input change';
+    case 'would-tell':
+      return ', or it would tell the others about that message';
+    case 'input-changed':
+      return ' to a correct process, because its input has changed';
+    case 'frees-crash':
+      return ' to a correct process, because its crash is not needed now';
+    case 'last-round':
+      return `, because ${subject} has no round left to tell anyone`;
+    case 'receiver-silent':
+      return `, because ${subject} is silent afterwards`;
+    case 'unnoticed':
+      return ', because a correct process will not notice';
+  }
+}
