@@ -5,6 +5,7 @@ import { type HelpExample, withExamples } from './framework/declare/examples.js'
 import { pathArgument } from './framework/declare/option.js';
 import { OWN_FACTS } from './framework/declare/result.js';
 import { askingQuestion } from './options/problem.js';
+import { WATCH } from './options/specs/watch.js';
 import { withTable } from './options/with-options.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -37,7 +38,13 @@ export const declare: Declare = (command, context, toAction) => {
           'perhaps followed by names that it defines, or by a link between them',
       ),
     );
-  askingQuestion(withTable(baseCommand, DRAW_OPTIONS)).action(
-    toAction(OWN_FACTS, (what, options) => drawFigure(context, what, options)),
+  askingQuestion(withTable(baseCommand, { ...DRAW_OPTIONS, watch: WATCH })).action(
+    toAction(OWN_FACTS, async (what, options) => {
+      if (options.watch) {
+        const { watchProofs } = await import('./proof/watch-proofs.js');
+        return watchProofs(context, what);
+      }
+      return drawFigure(context, what, options);
+    }),
   );
 };

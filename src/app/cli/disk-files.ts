@@ -2,6 +2,7 @@ import { closeSync, createReadStream, type Dirent, openSync, readSync, type Stat
 import {
   access,
   chmod,
+  chown,
   constants,
   type FileHandle,
   mkdir,
@@ -87,6 +88,28 @@ export class DiskFiles implements Files {
       await target.abandon();
       throw error;
     }
+  }
+
+  async replace(path: string, original: Uint8Array, edited: Uint8Array): Promise<void> {
+    const existing = await stat(path).catch((error: unknown) => {
+      throw unwritable(path, reasonOf(error));
+    });
+    this.#inputs.delete(identityOf(existing));
+
+    const publish: Publish = async (temporary, destination) => {
+      // A rename needs only the folder's permission, so it could replace another user's file.
+      if (!this.isForced) {
+        await access(destination, constants.W_OK);
+      }
+      // Only root may give a file away. For other users, the file becomes their own.
+      await chown(temporary, existing.uid, existing.gid).catch(() => undefined);
+
+      if (!(await readFile(destination)).equals(original)) {
+        throw unwritable(path, 'it changed while it was being checked', 'run the command again');
+      }
+      await rename(temporary, destination);
+    };
+    await this.write(path, (sink) => sink.write(edited), publish);
   }
 
   async assertWritable(path: string): Promise<void> {

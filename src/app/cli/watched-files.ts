@@ -1,9 +1,32 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { platform } from '#platform';
+import { usageError } from '../../commands/framework/command-error.js';
+import type { WatchedFiles } from '../../commands/framework/host/context.js';
 import { moduleGraph } from '../../topics/algorithms/isolation/load/module-graph.js';
+import { commandOf, isExternal, isFile } from '../../topics/algorithms/isolation/load/modules.js';
+import { sourceOf } from '../../topics/algorithms/isolation/load/reference.js';
 
 /* Finds the files that an algorithm depends on, without running it. */
+
+/** The files that `refute --watch` watches. @throws CommandError if the algorithm has none */
+export function algorithmFiles(reference: string): WatchedFiles {
+  const command = commandOf(reference);
+  if (command !== undefined) {
+    const files = commandFiles(command, process.cwd());
+    if (files.length > 0) return { title: files.join(', '), find: () => files };
+    throw usageError(
+      '--watch found no file in the --exec command',
+      'name the source file in the first command, as in --exec "cc mine.c -o mine && ./mine"',
+    );
+  }
+  const source = sourceOf(reference, process.cwd());
+  const isPython = isExternal(reference);
+  if (!isPython && !isFile(source))
+    throw usageError('--watch needs a file', 'give the path of your algorithm, such as ./mine.ts');
+  const filesOf = isPython ? pythonFiles : scriptFiles;
+  return { title: `${source} and its imports`, find: () => filesOf(resolve(source)) };
+}
 
 /** A module and its imports, including the candidates for a missing one, which may appear later. */
 export function scriptFiles(file: string): readonly string[] {

@@ -34,7 +34,11 @@ interface CheckInputs {
   readonly hasFolder: boolean;
 }
 
-async function listInputs(context: Context, operands: readonly string[]): Promise<CheckInputs> {
+/** @throws CommandError if a folder has no proofs */
+export async function listInputs(
+  context: Context,
+  operands: readonly string[],
+): Promise<CheckInputs> {
   const lists: (readonly string[])[] = [];
   let hasFolder = false;
   for (const operand of operands) {

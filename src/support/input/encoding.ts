@@ -100,7 +100,7 @@ function decoderOf(bytes: Uint8Array, reading: Reading): Decoder | undefined {
 }
 
 /** Every supported format starts with ASCII, so in UTF-16 every other byte is 0. */
-function utf16Of([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+export function utf16Of([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   if ((a === 0xff && b === 0xfe) || (a && b === 0 && c && d === 0)) return 'utf-16le';
   return (a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d) ? 'utf-16be' : undefined;
 }

@@ -23,6 +23,8 @@ export interface Files {
   readWhole(path: string): Promise<Uint8Array>;
   /** The file appears only after `produce` has written all of it. */
   write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;
+  /** Edits an input in one step. It fails if the file no longer holds the `original` bytes. */
+  replace(path: string, original: Uint8Array, edited: Uint8Array): Promise<void>;
   /** Fails early, before a long task, if its output file cannot be written. */
   assertWritable(path: string): Promise<void>;
   /** The number of bytes that a new file could hold. Undefined if unknown, or for a device. */

@@ -1,6 +1,7 @@
 import type { Screen } from '../../../report/answer.js';
+import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Chunks } from '../../../support/input/input.js';
-import { type CommandError, usageError } from '../command-error.js';
+import { CommandError, usageError } from '../command-error.js';
 import type { Declare } from '../declare/declaration.js';
 import type { System } from './context.js';
 import type { Sink } from './files.js';
@@ -34,6 +35,14 @@ export interface Stream extends Sink {
 /** The error for a feature that this host lacks. */
 export function needsShell(what: string): CommandError {
   return usageError(`${what} is not available here`, 'run sameview from a terminal instead');
+}
+
+/** Rejects an option that would change a scenario's inputs, or never end. @throws CommandError */
+export function assertNotInScenario({ isScenario }: System, option: string): void {
+  if (isScenario) {
+    const message = `a scenario cannot use ${option}`;
+    throw new CommandError(diagnosticOf('scenario.forbidden', undefined, message));
+  }
 }
 
 /** The exit codes, which are the same for every command. */

@@ -52,6 +52,11 @@ export class MemoryFiles implements Files {
     this.written.set(path.replaceAll(sep, '/'), bytes);
   }
 
+  /** Nothing else can have changed the file. */
+  replace(path: string, _: Uint8Array, edited: Uint8Array): Promise<void> {
+    return this.write(path, (sink) => sink.write(edited));
+  }
+
   async assertWritable(path: string): Promise<void> {
     if (this.#folders.has(this.#absolute(path))) throw unwritable(path, 'it is a folder');
   }

@@ -1,0 +1,152 @@
+import {
+  chmodSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { DiskFiles } from '../../../src/app/cli/disk-files.js';
+import { environmentOf } from '../../../src/scenario/permissions.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { emptyFolder, writerIn } from '../../folder.js';
+import { testIo } from '../../io.js';
+import { law, posixTest } from '../../law.js';
+
+const folder = emptyFolder();
+const write = writerIn(folder);
+const read = (path: string): string => readFileSync(path, 'utf8');
+
+const WRONG = 'sameview/chain 1\nn=3 f=1\n000\n~p2 000 p0@1-p2 # café\n';
+const FIXED = WRONG.replace('~p2', '~p1');
+
+law(
+  [
+    fc.constantFrom(
+      (text: string) => Buffer.from(text),
+      (text: string) => Buffer.from(text, 'latin1'),
+      (text: string) => Buffer.from(`\ufeff${text}`),
+      (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+      (text: string) => Buffer.from(text, 'utf16le').swap16(),
+    ),
+    fc.array(fc.constantFrom('\n', '\r\n', '\r', ' \n', '\r\n\r\n'), {
+      minLength: 4,
+      maxLength: 4,
+    }),
+    fc.constantFrom('', '\t', '> '),
+    fc.boolean(),
+  ],
+  { numRuns: 40 },
+)('--fix changes only the bytes of the fix', async (encode, endings, margin, isTrimmed) => {
+  const saved = (text: string): Buffer => {
+    const lines = text.trimEnd().split('\n');
+    const whole = lines.map((line, i) => margin + line + endings[i]).join('');
+    return encode(isTrimmed ? whole.trimEnd() : whole);
+  };
+  const path = join(folder, 'a.chain');
+  writeFileSync(path, saved(WRONG));
+
+  expect((await sameview(['check', path, '--fix'])).exit).toBe(0);
+  expect(readFileSync(path)).toEqual(saved(FIXED));
+});
+
+test.each(['human', 'json', 'junit', 'sarif', 'github'])(
+  '--fix prints the diff as a note, and then the %s output of the fixed file',
+  async (reporter) => {
+    const line = ['check', write('a.chain', WRONG), '--reporter', reporter];
+    const { exit, stdout, stderr } = await sameview([...line, '--fix']);
+    expect(stderr).toMatch(/edited .*a\.chain: .*\n\n {2}4 - ~p2 000.*\n {2}4 \+ ~p1 000/);
+    expect(await sameview(line)).toMatchObject({ exit, stdout });
+  },
+);
+
+test('--fix applies one fix to a file that is named twice, and exits as the next check', async () => {
+  const rest = '~p2 000 p0@1\n~p0 100 p0@1\n';
+  const path = write('a.chain', WRONG + rest);
+  expect((await sameview(['check', path, `${folder}/./a.chain`, '--fix'])).exit).toBe(1);
+  expect(read(path)).toBe(FIXED + rest);
+});
+
+test('--fix repairs a proof with lemmas for a range of sizes', async () => {
+  const { stdout: proof } = await sameview('generate -n 4 -f 2 --format proof');
+  const path = write('a.proof', proof.replace('undo', 'undoo'));
+  expect(read(path)).not.toBe(proof);
+  expect((await sameview(['check', path, '-f', '1..2', '--fix'])).exit).toBe(0);
+  expect(read(path)).toBe(proof);
+});
+
+test('--fix leaves a file without a fix alone, and says so', async () => {
+  const path = write('a.chain', 'Dear all,\n');
+  const { exit, stderr } = await sameview(['check', path, '--fix']);
+  expect([exit, read(path)]).toEqual([2, 'Dear all,\n']);
+  expect(stderr).toContain('was not changed, because no fix was found');
+});
+
+test('--fix changes a scenario only if it is named', async () => {
+  const scenario = write('a.chain', `# expect: rejected\n${WRONG}`);
+  const draft = write('b.chain', WRONG);
+  await sameview(['check', folder, '--fix']);
+  expect([read(scenario), read(draft)]).toEqual([`# expect: rejected\n${WRONG}`, FIXED]);
+
+  await sameview(['check', scenario, '--fix']);
+  expect(read(scenario)).toBe(`# expect: rejected\n${FIXED}`);
+});
+
+posixTest('--fix writes through a symbolic link, and keeps the permissions', async () => {
+  const target = write('a.chain', WRONG);
+  const link = join(folder, 'link.chain');
+  chmodSync(target, 0o640);
+  symlinkSync(target, link);
+
+  await sameview(['check', link, '--fix']);
+  expect(read(target)).toBe(FIXED);
+  expect(lstatSync(link).isSymbolicLink()).toBe(true);
+  expect(statSync(target).mode & 0o777).toBe(0o640);
+});
+
+posixTest('--fix needs --force for a read-only file, and still fixes the others', async () => {
+  const locked = write('a.chain', WRONG);
+  const other = write('b.chain', WRONG);
+  chmodSync(locked, 0o444);
+
+  const { exit, stderr } = await sameview(['check', folder, '--fix']);
+  expect([exit, read(locked), read(other)]).toEqual([2, WRONG, FIXED]);
+  expect(stderr).toContain('it is read-only');
+
+  await sameview(['check', locked, '--fix', '--force']);
+  expect(read(locked)).toBe(FIXED);
+});
+
+test('a file that has changed since it was read is not replaced', async () => {
+  const path = write('a.chain', 'newer');
+  const replacing = new DiskFiles(testIo()).replace(path, Buffer.from('old'), Buffer.from('fixed'));
+  await expect(replacing).rejects.toThrow('it changed while it was being checked');
+  expect([read(path), readdirSync(folder)]).toEqual(['newer', ['a.chain']]);
+});
+
+test.each([
+  ['check - --fix', 'cannot change standard input'],
+  ['check -n 3 -f 1 --fix', '--fix needs a file'],
+  ["check '000 ~ 100' --fix", 'cannot change a chain in quotes'],
+  ['check a.chain --fix --hints few', 'cannot be used with --hints few'],
+  ['check a.chain --fix --shard 1/2', '--shard'],
+  ['check a.chain --fix --watch', '--watch'],
+])('%s is a usage error', async (line, words) => {
+  expect(await sameview(line)).toMatchObject({ exit: 2, stderr: expect.stringContaining(words) });
+});
+
+test.each([
+  ['check', '--fix'],
+  ['check', '--watch'],
+  ['draw', '--watch'],
+])('even a trusted scenario cannot run %s %s', async (command, option) => {
+  const path = write('a.chain', WRONG);
+  const env = environmentOf({ folder, isTrusted: true });
+  const { stderr } = await sameview([command, path, option], { env });
+  expect(stderr).toContain(`scenario.forbidden: a scenario cannot use ${option}`);
+  expect(read(path)).toBe(WRONG);
+});
