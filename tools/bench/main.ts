@@ -9,6 +9,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   compare: () => import('./compare.js'),
   explore: () => import('./explore.js'),
   fixes: () => import('./fixes.js'),
+  goals: () => import('./goals.js'),
   formats: () => import('./formats.js'),
   grade: () => import('./grade.js'),
   pairs: () => import('./pairs.js'),

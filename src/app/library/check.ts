@@ -26,6 +26,8 @@ export interface CheckSettings extends ModelSettings {
   readonly all?: boolean | undefined;
   /** With `few`, a diagnostic names the invalid link, but does not explain it. */
   readonly hints?: 'all' | 'few' | undefined;
+  /** Adds the next line of an unfinished chain to the result, as `next.fix`. */
+  readonly next?: boolean | undefined;
   /** Disables lenient parsing. */
   readonly strict?: boolean | undefined;
 }

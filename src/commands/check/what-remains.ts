@@ -6,46 +6,59 @@ import type { CheckerAnswer } from './checker-answer.js';
 import type { CheckerSettings } from './request.js';
 import { isInQuotes } from './warnings.js';
 
-interface CheckedFile {
-  readonly file: InputFile;
-  readonly checked: CheckedChain;
+/** How a chain can go on, either from its end or from before its first invalid step. */
+export interface Remainder {
+  readonly next: NextStep;
+  readonly isAtEnd: boolean;
 }
 
-/** Adds the open goals of an unfinished chain to its answer, and with `--next` the next line. */
-export async function withWhatRemains(
-  context: Context,
-  answer: CheckerAnswer,
-  { file, checked }: CheckedFile,
-  settings: CheckerSettings,
-): Promise<CheckerAnswer> {
-  if (checked.status === 'proof') {
-    return answer;
-  }
-
-  // An answer shows only one fix, and the fix for an error comes before the next line.
-  const hasFix = answer.data.diagnostics.some(({ fix }) => fix);
-  const withLine = settings.next === true && !hasFix;
-  const next = await nextStepToShow({ file, checked }, { ...settings, withLine });
-  if (withLine && !next?.fix) {
-    await context.note(`note: ${whyNoLine(file, settings)}\n`);
-  }
-  if (next === undefined) {
-    return answer;
-  }
-
-  const { withNextStep } = await import('../../report/chain/next-step.js');
-  return withNextStep(answer, next);
-}
-
-async function nextStepToShow(
-  { file, checked }: CheckedFile,
-  { hints, withLine }: CheckerSettings & { readonly withLine: boolean },
-): Promise<NextStep | undefined> {
-  if (hints === 'few' || isInQuotes(file)) {
+/** Plans the open goals of an unfinished chain, and with `--next` the next line of any chain. */
+export async function whatRemains(
+  file: InputFile,
+  checked: CheckedChain,
+  { hints, next: withLine }: CheckerSettings,
+): Promise<Remainder | undefined> {
+  if (checked.status === 'proof' || hints === 'few' || isInQuotes(file)) {
     return undefined;
   }
+
   const { planNextStep, stopsShort } = await import('../../proof/next/plan-next-step.js');
-  return withLine || stopsShort(checked) ? planNextStep(checked, { withLine }) : undefined;
+  const isAtEnd = stopsShort(checked);
+  const next = isAtEnd || withLine ? await planNextStep(checked, { withLine }) : undefined;
+  return next && { next, isAtEnd };
+}
+
+/** An author who gets the next line at the end wants to go on, and not to edit valid links. */
+export function replacesFix(remainder: Remainder | undefined): boolean {
+  return remainder?.isAtEnd === true && remainder.next.fix !== undefined;
+}
+
+/** Adds what remains to an answer, unless that answer has a fix for an invalid step. */
+export async function withRemainder(
+  answer: CheckerAnswer,
+  remainder: Remainder | undefined,
+): Promise<CheckerAnswer> {
+  if (remainder === undefined || (hasFix(answer) && !remainder.isAtEnd)) {
+    return answer;
+  }
+  const { withNextStep } = await import('../../report/chain/next-step.js');
+  return withNextStep(answer, remainder.next);
+}
+
+/** Says why `--next` has shown no line, unless the answer has another fix. */
+export async function noteMissingLine(
+  context: Context,
+  file: InputFile,
+  answer: CheckerAnswer,
+  settings: CheckerSettings,
+): Promise<void> {
+  if (!hasFix(answer) && answer.data.next?.fix === undefined) {
+    await context.note(`note: ${whyNoLine(file, settings)}\n`);
+  }
+}
+
+function hasFix({ data }: CheckerAnswer): boolean {
+  return data.diagnostics.some(({ fix }) => fix !== undefined);
 }
 
 function whyNoLine(file: InputFile, { hints }: CheckerSettings): string {
@@ -56,7 +69,7 @@ function whyNoLine(file: InputFile, { hints }: CheckerSettings): string {
     return '--next continues a file, but not a chain in quotes';
   }
   return (
-    `--next found no next line for ${file.name}; it continues a chain without gaps that is to ` +
-    'prove the bound for consensus with crashes'
+    `--next found no next line for ${file.name}; it only continues an unfinished chain for ` +
+    'consensus with crashes that starts with equal inputs and has no gaps'
   );
 }

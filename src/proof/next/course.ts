@@ -31,12 +31,17 @@ export type End = 'lowest' | 'highest';
 export function courseOf(model: Model, start: Execution, later: readonly Execution[]): Course {
   const target = start.inputs[0] === 0 ? 1 : 0;
   let course: Course = { execution: start, target, stack: [], habits: {} };
-  for (const written of later) {
-    const execution = canonical(written, model.rounds);
-    const stack = stackAfter(course, execution);
-    course = { execution, target, stack, habits: habitsAfter(course, execution) };
+  for (const execution of later) {
+    course = advance(model, course, execution);
   }
   return course;
+}
+
+/** Returns the course after one more link. */
+export function advance({ rounds }: Model, course: Course, written: Execution): Course {
+  const execution = canonical(written, rounds);
+  const stack = stackAfter(course, execution);
+  return { ...course, execution, stack, habits: habitsAfter(course, execution) };
 }
 
 function stackAfter(before: Course, execution: Execution): readonly StackedCrash[] {

@@ -1,9 +1,13 @@
 import { truncatedNotation } from '../../model/notation/notation.js';
+import { plural } from '../../support/text/count.js';
 import { type Names, processName } from '../../support/text/names.js';
 import type { NextStep, ProofGoal } from './next-step.js';
 
 const MAX_GOALS = 5;
 const MAX_INPUTS = 8;
+
+const REVERSED =
+  'A proof starts where all inputs are 0, so reverse this chain when it is finished.';
 
 /** Says where a chain stands and lists its innermost goals, as a few lines of plain text. */
 export function describeNextStep(next: NextStep): readonly string[] {
@@ -20,9 +24,10 @@ export function describeNextStep(next: NextStep): readonly string[] {
     return `${'  '.repeat(Math.max(1, depth))}${branch}${describeGoal(goal, names)}`;
   });
 
+  const position = `${truncatedNotation(execution, names)} on line ${at.line}`;
   return [
-    `The chain is valid up to ${truncatedNotation(execution, names)} on line ${at.line}.`,
-    describeInputs(inputsLeft, names),
+    `Continue from ${position}. ${describeInputs(inputsLeft, names)}`,
+    ...(next.isReversed ? [REVERSED] : []),
     heading,
     ...tree,
   ];
@@ -30,11 +35,12 @@ export function describeNextStep(next: NextStep): readonly string[] {
 
 function describeInputs(processes: readonly number[], names: Names): string {
   if (processes.length === 0) {
-    return 'Every input has changed, but the chain must end without crashes.';
+    return 'No inputs are left to change, but the end must have no crashes.';
   }
   const listed = processes.slice(0, MAX_INPUTS).map((process) => processName(names, process));
   const rest = processes.length - listed.length;
-  return `Inputs left to change: ${listed.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
+  const list = listed.join(', ') + (rest > 0 ? ` and ${rest} more` : '');
+  return `Still to change: the ${plural(processes.length, 'input')} of ${list}.`;
 }
 
 /** Words a goal as an instruction with its reason. */

@@ -11,6 +11,8 @@ export interface NextStep {
   readonly first: number;
   /** The processes whose inputs have yet to change. */
   readonly inputsLeft: readonly number[];
+  /** Set if the chain starts with all inputs 1, and proves the bound only once it is reversed. */
+  readonly isReversed?: true;
   /** The open goals. Each one serves the goal before it, and one link achieves the last. */
   readonly goals: readonly ProofGoal[];
   /** Inserts that link as the next line. It is set only on request, and has been checked. */

@@ -43,7 +43,15 @@ export async function planNextStep(
   }
 
   const { execution, at } = last;
-  const next = { execution, at, first, inputsLeft: inputsLeft(course), goals: link.goals };
+  const isReversed = course.target === 0 && model.problem === undefined;
+  const next: NextStep = {
+    execution,
+    at,
+    first,
+    inputsLeft: inputsLeft(course),
+    ...(isReversed && { isReversed }),
+    goals: link.goals,
+  };
   if (!withLine) {
     return next;
   }

@@ -14,9 +14,6 @@ export function withNextStep<A extends CheckAnswer>(answer: A, next: NextStep): 
 }
 
 function renderNextStep(next: NextStep, style: Style): string {
-  const goals = describeNextStep(next).join('\n');
-  if (next.fix === undefined) {
-    return goals;
-  }
-  return `${goals}\n\n  ${style.hint('hint:')} this line can come next\n\n${renderFix(next.fix, style)}`;
+  const goals = `  ${style.hint('hint:')} ${describeNextStep(next).join('\n  ')}`;
+  return next.fix ? `${goals}\n\n  This line can come next:\n${renderFix(next.fix, style)}` : goals;
 }

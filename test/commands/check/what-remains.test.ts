@@ -1,0 +1,134 @@
+import { describe, expect, test } from 'vitest';
+import { check } from '../../../src/index.js';
+import { editedLines } from '../../../src/support/input/fix.js';
+import { sameview } from '../../app/cli/sameview.js';
+
+const SILENCED = 'n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n';
+const WRONG_LINK = 'n=4 f=2\n0000\n~ 0000 p0@2-p3\n~ 1111 p1@1\n~ 1111\n';
+
+describe('the open goals', () => {
+  test.each([
+    ['check -', 0],
+    ['check - --claim bound', 1],
+    ['verify -', 1],
+  ])('%s shows them without the next line, and exits with %i', async (command, code) => {
+    const { exit, stdout } = await sameview(command, { stdin: SILENCED });
+    expect(exit).toBe(code);
+    expect(stdout).toContain('Continue from 000 p0@1 on line 4.');
+    expect(stdout).toContain('the inputs of p0, p1, p2.');
+    expect(stdout).toContain("change p0's input, because no other process hears from p0 now");
+    expect(stdout).not.toContain('100 p0@1');
+  });
+
+  test('are the same value in JSON and in the library', async () => {
+    const { stdout } = await sameview('check - --json', { stdin: SILENCED });
+    const { next } = await check(SILENCED);
+    expect(JSON.parse(stdout).next).toEqual(next);
+    expect(next?.goals).toEqual([{ kind: 'change-input', process: 0, reason: 'nobody-hears' }]);
+    expect(next?.fix).toBeUndefined();
+  });
+
+  test('are cut down to the innermost ones', async () => {
+    const { stdout: proof } = await sameview('generate -n 5 -f 3');
+    const lines = proof.split('\n');
+    const deepest = lines.findIndex((line) => line.split('@').length > 3);
+    const { stdout } = await sameview('check -', { stdin: lines.slice(0, deepest + 1).join('\n') });
+    expect(stdout).toContain('Open goals (the innermost 5 of 7):');
+    expect(stdout).toContain('has no round left to tell anyone');
+    expect(stdout).not.toContain("change p0's input");
+  });
+
+  test.each([
+    ['--hints few', SILENCED],
+    ['--claim similar', SILENCED],
+    ['--from 000', SILENCED],
+    ['--to 111', SILENCED],
+    ['', 'n=3 f=1 rounds=2\n000\n'],
+    ['', 'n=3 f=1 failures=send-omission\n000\n'],
+    ['', 'n=3 f=1\n010\n'],
+    ['', 'n=3 f=1\n000 ≈ 100\n'],
+  ])('are left out for check --next %s on %j, with a note', async (options, stdin) => {
+    const { stdout, stderr } = await sameview(`check - --json --next ${options}`.trim(), { stdin });
+    expect(JSON.parse(stdout)).toHaveProperty('model');
+    expect(JSON.parse(stdout)).not.toHaveProperty('next');
+    expect(stderr).toContain('note: --next');
+  });
+
+  test('say that a chain from all 1 must be reversed, unless its problem is stated', async () => {
+    const stdin = 'n=3 f=1\n111\n';
+    expect((await sameview('check -', { stdin })).stdout).toContain('reverse this chain');
+    const { stdout } = await sameview('check - --problem consensus', { stdin });
+    expect(stdout).toContain('Open goals');
+    expect(stdout).not.toContain('reverse this chain');
+  });
+
+  test('are left out for a chain in quotes', async () => {
+    const { exit, stdout } = await sameview(['check', '000 ~ 000 p0@1-p2', '-f', '1']);
+    expect(exit).toBe(0);
+    expect(stdout).not.toContain('Open goals');
+  });
+
+  test('follow an invalid link only on request', async () => {
+    expect((await check(WRONG_LINK)).next).toBeUndefined();
+  });
+});
+
+describe('the next line', () => {
+  test.each([
+    ['without witnesses', SILENCED, '~ 100 p0@1'],
+    ['with witnesses', 'n=3 f=1\n000\n  ~p1 000 p0@1-p2 # first\n', '  ~p2 000 p0@1'],
+    ['from all 1', 'n=3 f=1\n111\n~ 111 p0@1-p2\n~ 111 p0@1\n', '~ 011 p0@1'],
+    ['numbered from p1', 'n=3 f=1 first=1\n000\n~p2 000 p1@1-p3\n', '~p3 000 p1@1'],
+    ['with the lowest receiver first', 'n=4 f=1\n0000\n~ 0000 p0@1-p1\n', '~ 0000 p0@1-p1,p2'],
+    [
+      'with the receivers that are reached',
+      'n=5 f=1\n00000\n~ 00000 p0@1:p1,p2,p3\n',
+      '~ 00000 p0@1:p1,p2',
+    ],
+    ['in textbook names', 'n=3 f=1\nalpha^0\n~ alpha_1^0\n~ alpha_2^0\n', '~ beta_2^0'],
+    ['in defined names', 'n=3 f=1\nA = 000 p0@1-p2\nB = 000 p0@1\n000\n~ A\n', '~ B'],
+    ['after another spelling', 'n=3 f=1\n000\n~ α_1^0\n= 000 p0@1-p2\n', '~ α_2^0'],
+    ['after several links on one line', 'n=3 f=1\n000 ~ 000 p0@1-p2', '~ 000 p0@1'],
+    [
+      'with the highest process first',
+      'n=3 f=1\n000\n~ 000 p2@1-p1\n~ 000 p2@1\n~ 001 p2@1\n~ 001 p2@1-p1\n~ 001\n',
+      '~ 001 p1@1-p2',
+    ],
+  ])('continues a chain %s', async (_, text, line) => {
+    expect(await continued(text)).toBe(`${text.trimEnd()}\n${line}`);
+  });
+
+  test('is inserted before an invalid link, and the later lines stay', async () => {
+    const lines = WRONG_LINK.trimEnd().split('\n');
+    expect(await continued(WRONG_LINK)).toBe(lines.toSpliced(3, 0, '~ 0000 p0@2-p2,p3').join('\n'));
+  });
+
+  test('is inserted within a line that has the invalid link', async () => {
+    expect(await continued('n=4 f=2\n0000 ~ 0000 p0@2-p3 ~ 1111 p1@1')).toBe(
+      'n=4 f=2\n0000 ~ 0000 p0@2-p3 ~ 0000 p0@2-p2,p3 ~ 1111 p1@1',
+    );
+  });
+
+  test('gives way to the fix for an invalid link', async () => {
+    const { diagnostics, next } = await check('n=3 f=1\n000\n~p2 000 p0@1-p2\n', { next: true });
+    expect(diagnostics[0]?.fix).toBeDefined();
+    expect(next).toBeUndefined();
+  });
+
+  test("keeps the file's line endings", async () => {
+    const { next } = await check(SILENCED.replaceAll('\n', '\r\n'), { next: true });
+    expect(next?.fix?.edits).toEqual([{ line: 4, column: 11, length: 0, text: '\r\n~ 100 p0@1' }]);
+  });
+
+  test('is printed as a fix', async () => {
+    const { stdout } = await sameview('check - --next', { stdin: SILENCED });
+    expect(stdout).toContain('5 + ~ 100 p0@1');
+  });
+});
+
+async function continued(text: string): Promise<string> {
+  const { next } = await check(text, { next: true });
+  return editedLines(text.split('\n'), next?.fix?.edits ?? [])
+    .join('\n')
+    .trimEnd();
+}
