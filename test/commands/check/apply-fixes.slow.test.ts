@@ -11,7 +11,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DiskFiles } from '../../../src/app/cli/disk-files.js';
-import { environmentOf } from '../../../src/scenario/permissions.js';
+import { nodeHost } from '../../../src/app/cli/node-host.js';
+import { capture } from '../../../src/app/program/capture.js';
+import { MemoryFiles } from '../../../src/commands/framework/host/memory-files.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
@@ -59,12 +61,12 @@ test.each(['human', 'json', 'junit', 'sarif', 'github'])(
   async (reporter) => {
     const line = ['check', write('a.chain', WRONG), '--reporter', reporter];
     const { exit, stdout, stderr } = await sameview([...line, '--fix']);
-    expect(stderr).toMatch(/edited .*a\.chain: .*\n\n {2}4 - ~p2 000.*\n {2}4 \+ ~p1 000/);
+    expect(stderr).toMatch(/edited .*a\.chain to fix .*\n\n {2}4 - ~p2 000.*\n {2}4 \+ ~p1 000/);
     expect(await sameview(line)).toMatchObject({ exit, stdout });
   },
 );
 
-test('--fix applies one fix to a file that is named twice, and exits as the next check', async () => {
+test('--fix edits a file once, even if it is named twice, and then checks it', async () => {
   const rest = '~p2 000 p0@1\n~p0 100 p0@1\n';
   const path = write('a.chain', WRONG + rest);
   expect((await sameview(['check', path, `${folder}/./a.chain`, '--fix'])).exit).toBe(1);
@@ -77,6 +79,18 @@ test('--fix repairs a proof with lemmas for a range of sizes', async () => {
   expect(read(path)).not.toBe(proof);
   expect((await sameview(['check', path, '-f', '1..2', '--fix'])).exit).toBe(0);
   expect(read(path)).toBe(proof);
+});
+
+test('--fix --next adds one line in each run, until the proof is finished', async () => {
+  const path = write('a.chain', 'sameview/chain 1\r\nn=2 f=0\r\n00');
+  await sameview(['check', path, '--fix']);
+  expect(read(path)).toMatch(/\n00$/);
+
+  for (const ending of ['00\r\n~p1 10', '10\r\n~p0 11', '10\r\n~p0 11']) {
+    await sameview(['check', path, '--fix', '--next']);
+    expect(read(path).slice(-ending.length)).toBe(ending);
+  }
+  expect((await sameview(['verify', path])).exit).toBe(0);
 });
 
 test('--fix leaves a file without a fix alone, and says so', async () => {
@@ -145,8 +159,20 @@ test.each([
   ['draw', '--watch'],
 ])('even a trusted scenario cannot run %s %s', async (command, option) => {
   const path = write('a.chain', WRONG);
-  const env = environmentOf({ folder, isTrusted: true });
+  const env = { SAMEVIEW_SCENARIO: `trusted:${folder}` };
   const { stderr } = await sameview([command, path, option], { env });
   expect(stderr).toContain(`scenario.forbidden: a scenario cannot use ${option}`);
   expect(read(path)).toBe(WRONG);
+});
+
+test.each([
+  ['--fix', undefined, FIXED, 'edited a.chain'],
+  ['--fix', true, WRONG, '--fix is not available here'],
+  ['--watch', undefined, WRONG, '--watch is not available here'],
+] as const)('%s with files in memory (in a page: %s)', async (option, isPage, text, words) => {
+  const files = new MemoryFiles([['a.chain', WRONG]]);
+  const host = { ...nodeHost(testIo(), []), files, isPage };
+  const { stderr } = await capture([['check', 'a.chain', option]], () => host);
+  expect(stderr).toContain(words);
+  expect(Buffer.from(await files.readWhole('a.chain')).toString()).toBe(text);
 });
