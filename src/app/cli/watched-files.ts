@@ -29,7 +29,7 @@ export function algorithmFiles(reference: string): WatchedFiles {
 }
 
 /** A module and its imports, including the candidates for a missing one, which may appear later. */
-export function scriptFiles(file: string): readonly string[] {
+function scriptFiles(file: string): readonly string[] {
   const { modules, missing } = moduleGraph(
     platform,
     file,
