@@ -52,7 +52,12 @@ describe('check', () => {
     });
     expect([exit, stdout]).toEqual([
       0,
-      'accepted: a single execution, 000, with no links\nThis proves nothing yet.\n',
+      'accepted: a single execution, 000, with no links\nThis proves nothing yet.\n\n' +
+        '  hint: Continue from 000 on line 3. Still to change: the inputs of p0, p1, p2.\n' +
+        '  Open goals:\n' +
+        "    change p0's input\n" +
+        '    └ silence p0 from round 1 on, or the others would see its input change\n' +
+        "      └ remove p0's round-1 message to p2, because p2 has no round left to tell anyone\n",
     ]);
   });
 

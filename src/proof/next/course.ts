@@ -20,12 +20,12 @@ export interface StackedCrash extends Crash {
 
 /** The end from which the author works through the processes, once the chain has shown it. */
 interface Habits {
-  readonly inputs?: End | undefined;
-  readonly removals?: End | undefined;
-  readonly deliveries?: End | undefined;
+  readonly inputs?: ListEnd | undefined;
+  readonly removals?: ListEnd | undefined;
+  readonly deliveries?: ListEnd | undefined;
 }
 
-export type End = 'lowest' | 'highest';
+export type ListEnd = 'lowest' | 'highest';
 
 /** Follows a valid chain from its start, which has equal inputs and no failures. */
 export function courseOf(model: Model, start: Execution, later: readonly Execution[]): Course {
@@ -88,7 +88,7 @@ function changedInputs(before: Execution, after: Execution): readonly number[] {
 }
 
 /** Returns the end of the candidates that was chosen, if exactly one process was. */
-function endOf(chosen: readonly number[], candidates: readonly number[]): End | undefined {
+function endOf(chosen: readonly number[], candidates: readonly number[]): ListEnd | undefined {
   if (chosen.length !== 1) {
     return undefined;
   }

@@ -2,7 +2,7 @@ import { similarity } from '../../kernel/chain/similarity.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { others } from '../../model/notation/notation.js';
-import type { Course, End } from './course.js';
+import type { Course, ListEnd } from './course.js';
 import type { ProofGoal } from './next-step.js';
 
 /*
@@ -192,7 +192,7 @@ class Induction {
   }
 
   /** By default, the highest receiver loses its message first, and gets it back last. */
-  #preferredEnd(kind: MessageChange['kind']): End {
+  #preferredEnd(kind: MessageChange['kind']): ListEnd {
     const { removals = 'highest', deliveries } = this.course.habits;
     if (kind === 'remove') {
       return removals;
@@ -227,6 +227,6 @@ function serving(goal: ProofGoal, move: Move): Move {
   return { ...move, goals: [goal, ...move.goals] };
 }
 
-function pick(processes: readonly number[], end: End): number | undefined {
+function pick(processes: readonly number[], end: ListEnd): number | undefined {
   return processes.at(end === 'lowest' ? 0 : -1);
 }

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Fix, Position } from '../../support/input/diagnostic.js';
 
-/** Where an unfinished chain stands, and what remains. Processes count from 0, and rounds from 1. */
+/** Where an unfinished chain stands, and what remains. Processes count from 0, rounds from 1. */
 export interface NextStep {
   /** The last execution that valid links lead to. */
   readonly execution: Execution;
