@@ -15,6 +15,8 @@ export interface ChainAdvice {
   readonly diagnostics: readonly [Diagnostic, ...Diagnostic[]];
   /** Whether the first hint names a cause, and is not just the usual one for its error. */
   readonly hasCause: boolean;
+  /** For each diagnostic, its hint if that names a cause. */
+  readonly causes: readonly (string | undefined)[];
 }
 
 /**
@@ -48,22 +50,33 @@ export async function adviseOn(
       ...(asWritten && { asWritten: i === 0 ? asWritten : [] }),
     }),
   );
-  return { shown, isInPieces, diagnostics: [first!, ...others], hasCause: causes[0] !== undefined };
+  return {
+    shown,
+    isInPieces,
+    diagnostics: [first!, ...others],
+    hasCause: causes[0] !== undefined,
+    causes,
+  };
 }
 
 /** The diagnostic with this index, which gets a fix if the search finds one. */
 export async function withFix(
-  { shown, diagnostics, hasCause }: ChainAdvice,
+  { shown, diagnostics, causes }: ChainAdvice,
   index = 0,
 ): Promise<Diagnostic> {
   const { findFix } = await import('../fix/find-fix.js');
   const diagnostic = diagnostics[index]!;
   const found = await findFix(shown, shown.faulty.faults[index]!);
   if (found === undefined) return diagnostic;
+
+  const { hint, fix } = found;
+  const cause = causes[index];
   // A hint that names the missing link, or says why links are missing, still applies.
-  const stays = found.addsLinks || (index === 0 && hasCause && mayLackLink(diagnostic));
-  const hint = stays ? `${diagnostic.hint}. ${capitalize(found.hint)}` : found.hint;
-  return { ...diagnostic, hint, fix: found.fix };
+  if (found.addsLinks || (cause && mayLackLink(diagnostic))) {
+    return { ...diagnostic, hint: `${diagnostic.hint}. ${capitalize(hint)}`, fix };
+  }
+  // The author may have meant what they wrote, so a guessed typo is only an alternative.
+  return { ...diagnostic, hint: cause && found.isGuess ? `${cause}. Or ${hint}` : hint, fix };
 }
 
 /** The first error of a chain that a command cannot use. */

@@ -8,12 +8,14 @@ import { formatName } from '../../model/notation/pattern.js';
 import { describeModel } from '../../model/variant.js';
 import { isConstructive } from '../../similarity/connect/critical-round.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
+import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { searchShortest } from '../../similarity/problem-search/search.js';
 import { once } from '../../support/collections/lazy.js';
 import { list } from '../../support/text/list.js';
 import { LimitReached, runToEnd } from '../../support/work.js';
 import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
+import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, draftOf, lineNamingPn, linesIn } from '../fix/draft.js';
 import { slideNotationHint } from './slide-notation.js';
@@ -104,7 +106,8 @@ function linkCause(fault: ChainFault, checked: RejectedChain): string | undefine
     return (
       unrestoredHint(rejected, checked) ??
       newInputHint(rejected, checked) ??
-      earlyCrashHint(rejected, checked)
+      earlyCrashHint(rejected, checked) ??
+      informerHint(rejected, checked)
     );
   if (at.variables === undefined) return undefined;
   const remedy = checked.requirements.witnesses
@@ -169,6 +172,13 @@ function newInputHint({ fault }: Rejected, { model, first }: RejectedChain): str
     );
   if (failuresName(model!) === 'message-loss') return undefined;
   return `the others hear ${name}'s new input, so silence ${name} first, with one change per link`;
+}
+
+/** One process notices a lost message, and tells the others in the next round. */
+function informerHint({ fault }: Rejected, { model, first }: RejectedChain): string | undefined {
+  // With a deadline or uniform agreement, a witness may decide before it is told.
+  if (!model || !('standings' in fault) || hasMoreWitnesses(model)) return undefined;
+  return silenceHint(fault.standings, model, first);
 }
 
 /** A crash before the last round loses the messages of several rounds at once. */

@@ -177,7 +177,7 @@ const NO_WITNESS = `no process is a witness; ${SMALLER_LINKS}`;
  * Suggests silencing the only process that notices a message and informs the rest, if that process
  * may crash.
  */
-function silenceHint(
+export function silenceHint(
   comparisons: readonly ProcessComparison[],
   model: Model,
   first: number,

@@ -71,6 +71,20 @@ export class DraftSurvey {
     return gaps.some((pair) => !this.#connects(pair));
   }
 
+  /**
+   * Whether an edit gives some ~ other executions that this draft has already connected, so that
+   * the step leads back instead of forwards.
+   */
+  isRetracedBy(edited: DraftSurvey): boolean {
+    return [...edited.signs].some(([id, { term, links }]) => {
+      if (term.sign !== '~' || !links.every((pair) => this.#connects(pair))) return false;
+      const { links: held = [], failures = [], gaps = [] } = this.signs.get(id) ?? {};
+      if (links === held) return false;
+      const written = new Set([...held, ...failures, ...gaps].map((pair) => pair.join('~')));
+      return links.some((pair) => !written.has(pair.join('~')));
+    });
+  }
+
   get #ends(): KeyPair {
     return ['0'.repeat(this.model.n), '1'.repeat(this.model.n)];
   }

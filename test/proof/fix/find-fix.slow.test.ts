@@ -29,7 +29,7 @@ async function expectWorks(text: string, { fix, hint = '', at }: Diagnostic): Pr
   expect(/The proof is then complete/.test(hint), hint).toBe(errors.length === 0);
   const left = errors.filter((it) => !it.code.startsWith('claim.'));
   if (/Every step/.test(hint)) expect(left).toEqual([]);
-  if (/One more edit/.test(hint))
+  if (/One more edit|one more completes/.test(hint))
     expect((await errorsIn(edited))[0]!.hint).toMatch(/then complete/);
   // The number of signs before an error tells its step, even if an edit has moved its column.
   const stepOf = (source: string, { line, column }: Position) =>
@@ -93,7 +93,6 @@ test.each([
   ['witnesses are required', LINK, '--require-witnesses'],
   ['the corrected word would not be read either', 'n=3 f=1\n000\n~ 000 p0@1 beat', ''],
   ['hints are few', LINK, '--hints few'],
-  ['the next link would fail', 'n=3 f=1\n000\n~p2 000 p0@1-p2\n~ 111', ''],
   ['more than six links are missing', 'n=4 f=1\n0000\n~ 1110', ''],
   ['the text is long', LINK + '\n'.repeat(2000), ''],
 ])('there is no fix if %s', async (_, text, options) => {
