@@ -12,7 +12,7 @@ const RUNS = 7;
 const proof = sameview(['generate', '-n', '100', '-f', '1']);
 const texts = {
   'a short unfinished chain': wholeLines(proof, 5000),
-  'a long unfinished chain': wholeLines(proof, 249_000),
+  'a long unfinished chain': wholeLines(proof, 63_000),
   'a bare start with f=98': `n=100 f=98\n${'0'.repeat(100)}\n`,
   'an accepted proof': proof,
 };

@@ -48,7 +48,7 @@ function stackAfter(before: Course, execution: Execution): readonly StackedCrash
   const crashes = new Map(execution.crashes.map((crash) => [crash.process, crash]));
   const stack: StackedCrash[] = [];
 
-  let isChangeMade = changedInputs(before.execution, execution).length > 0;
+  let isChangeMade = execution.inputs.some((input, p) => input !== before.execution.inputs[p]);
   for (const old of before.stack) {
     const crash = crashes.get(old.process);
     crashes.delete(old.process);
@@ -65,22 +65,22 @@ function stackAfter(before: Course, execution: Execution): readonly StackedCrash
 }
 
 function habitsAfter({ execution: before, stack, habits }: Course, after: Execution): Habits {
-  const n = after.inputs.length;
+  const [crash, ...helpers] = after.crashes;
   const inputs = habits.inputs ?? endOf(changedInputs(before, after), [...after.inputs.keys()]);
-  const [crash] = after.crashes;
-  if (crash === undefined || after.crashes.length > 1) {
+  const wasCorrect = stack.length === 0;
+  const wasSilent = stack[0]?.round === crash?.round && stack[0]?.reaches.length === 0;
+  // Only the first of a round's messages to change shows from which end the author starts.
+  if (crash === undefined || helpers.length > 0 || !(wasCorrect || wasSilent)) {
     return { ...habits, inputs };
   }
 
+  const n = after.inputs.length;
   const receivers = others([], crash.process, n);
-  const missed = others(crash.reaches, crash.process, n);
-  const wasCorrect = stack.length === 0;
-  const wasSilent = stack[0]?.round === crash.round && stack[0].reaches.length === 0;
-  return {
-    inputs,
-    removals: habits.removals ?? (wasCorrect ? endOf(missed, receivers) : undefined),
-    deliveries: habits.deliveries ?? (wasSilent ? endOf(crash.reaches, receivers) : undefined),
-  };
+  if (wasCorrect) {
+    const missed = others(crash.reaches, crash.process, n);
+    return { ...habits, inputs, removals: habits.removals ?? endOf(missed, receivers) };
+  }
+  return { ...habits, inputs, deliveries: habits.deliveries ?? endOf(crash.reaches, receivers) };
 }
 
 function changedInputs(before: Execution, after: Execution): readonly number[] {

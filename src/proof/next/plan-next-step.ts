@@ -10,8 +10,9 @@ import { inputsLeft, planLink } from './induction.js';
 import type { NextStep } from './next-step.js';
 import { validSteps } from './valid-steps.js';
 
-/** A longer text was not written by hand, and reading it again would take noticeable time. */
-const MAX_BYTES = 250_000;
+/** Reading a longer text again takes over 0.1 s, which only a request for the line justifies. */
+const MAX_BYTES = 64_000;
+const MAX_BYTES_WITH_LINE = 250_000;
 
 /**
  * Says how a chain can go on from its last valid execution, which is either its end or the one
@@ -24,7 +25,7 @@ export async function planNextStep(
   { withLine = false }: { readonly withLine?: boolean | undefined } = {},
 ): Promise<NextStep | undefined> {
   const { model, first } = checked;
-  const source = sourceToContinue(checked);
+  const source = sourceToContinue(checked, withLine ? MAX_BYTES_WITH_LINE : MAX_BYTES);
   if (!source || !model || !hasTextbookProof(model) || !aimsAtBound(checked)) {
     return undefined;
   }
@@ -68,10 +69,10 @@ export function stopsShort(checked: CheckedChain): boolean {
   return codeOf(checked.faulty.faults[0]) === 'claim.end';
 }
 
-function sourceToContinue(checked: CheckedChain): CheckedSource | undefined {
+function sourceToContinue(checked: CheckedChain, maxBytes: number): CheckedSource | undefined {
   const source = 'source' in checked ? checked.source : undefined;
   const isOneChain = checked.gaps.length === 0 && !checked.statements?.isPath;
-  if (!source || source.text.length > MAX_BYTES || !isOneChain) {
+  if (!source || source.text.length > maxBytes || !isOneChain) {
     return undefined;
   }
   return stopsShort(checked) || hasInvalidStep(checked) ? source : undefined;
