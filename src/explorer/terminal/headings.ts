@@ -1,7 +1,6 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
-import { inputTitle, stepHeading } from '../../proof/levels/move-words.js';
-import type { Plan } from '../../proof/plan/plan.js';
-import { headingOf, unheardIn } from '../../proof/plan/plan-words.js';
+import { stepHeading } from '../../proof/levels/move-words.js';
+import { headingOf } from '../../proof/plan/plan-words.js';
 import { once } from '../../support/collections/lazy.js';
 import { DEFAULT_NAMES, processName } from '../../support/text/names.js';
 import type { ChainSubject } from '../subject/subject.js';
@@ -21,20 +20,15 @@ export function headingsOf(
     const title = titleOf(level, names);
     if (level.isLink || level.parent === undefined) return title;
     const { action } = level;
-    if (plan() && action.kind === 'input')
-      return inputHeading(level, processName(names, action.process), plan()!);
+    if (action.kind === 'input') {
+      // This level starts before its process is silenced, so "nobody hears it now" would be false.
+      const step = plan()?.steps.at(-1)?.number ?? moves()?.inputStep;
+      const change = `change ${processName(names, action.process)}’s input`;
+      if (step !== undefined) return stepHeading(step, change);
+    }
     const instance = plan()?.instanceAt(level);
     return instance
       ? headingOf(instance.step, names, instance.segment)
       : (moves()?.headingOf(level) ?? title);
   };
-}
-
-/** Returns the heading for one input's change. The last step has one turn for each input. */
-function inputHeading(turn: ProofLevel, process: string, { steps, instanceAt }: Plan): string {
-  const last = steps.at(-1)!;
-  const opening = last.segment.parts().find((it) => it.level.from === turn.from);
-  const isUnheard =
-    unheardIn(last) !== undefined && opening && instanceAt(opening.level)?.step === last.continues;
-  return stepHeading(last.number, isUnheard ? inputTitle(process) : `change ${process}’s input`);
 }

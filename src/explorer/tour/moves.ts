@@ -56,12 +56,17 @@ export class Moves {
     return stepRange(Array.from({ length: this.#numberOf(round) }, (_, i) => i + 1));
   }
 
+  /** The number of the step that changes an input. */
+  get inputStep(): number {
+    return this.#numberOf(0);
+  }
+
   /** The heading of the step that a level is an instance of, unless it only loses one message. */
   headingOf(level: ProofLevel): string | undefined {
     const { action } = level;
     if (level.isLink || !('process' in action) || 'to' in action) return undefined;
     const process = this.#nameIn(level, 'process');
-    if (action.kind === 'input') return stepHeading(this.#numberOf(0), inputTitle(process));
+    if (action.kind === 'input') return stepHeading(this.inputStep, inputTitle(process));
     const isBackwards = action.kind === 'restore';
     const title = isBackwards
       ? levelAction(level, this.names)
