@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../app/cli/sameview.js';
+
+const PROOF = `sameview/proof 1
+n=4 f=2
+lemma silence(p) from round k:
+  from: nobody fails
+  to: p is silent from round k
+  if k = rounds:
+    for each other q, highest first:
+      remove p->q in round k
+  else:
+    silence(p) from round k+1
+    for each other q, highest first:
+      silence(q) from round k+1
+      remove p->q in round k
+      undo silence(q) from round k+1
+theorem:
+  for each other p, lowest first:
+    silence(p) from round 1
+    p proposes 1
+    undo silence(p) from round 1`.split('\n');
+
+async function wordsOf(lines: readonly string[], options = ''): Promise<string> {
+  const { stdout, stderr } = await sameview(`check - ${options}`, { stdin: lines.join('\n') });
+  return (stdout + stderr).replace(/\s+/g, ' ');
+}
+
+test.each([
+  [8, ['      remove p->q in round k'], 'line 9'],
+  [10, ['    silence(p) from round k+1'], 'line 11'],
+  [14, ['      undo silence(q) from round k+1'], 'line 15'],
+  [
+    14,
+    ['    for each other q, lowest first:', '      undo silence(q) from round k+1'],
+    'lines 15 and 16',
+  ],
+  [19, ['    undo silence(p) from round 1'], 'line 20'],
+])('the fix for a surplus statement after line %i deletes %j', async (line, surplus, deleted) => {
+  const words = await wordsOf(PROOF.toSpliced(line, 0, ...surplus));
+  expect(words).toContain(`should ${deleted} be deleted?`);
+});
+
+test('a base case that removes all messages at once is told to take them in turn', async () => {
+  const draft = PROOF.toSpliced(6, 2, '    remove p->others in round k');
+  expect(await wordsOf(draft)).toContain('remove the messages one at a time');
+  expect(await wordsOf(draft, '--hints few')).not.toContain('one at a time');
+});
