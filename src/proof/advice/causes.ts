@@ -18,6 +18,7 @@ import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, draftOf, lineNamingPn, linesIn } from '../fix/draft.js';
+import { breakOffAdvice } from './break-off.js';
 import { slideNotationHint } from './slide-notation.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
@@ -37,7 +38,11 @@ export function causesOf(
       );
     const deadEnd = deadEndHint(fault, { model: model!, requirements, first, noProof });
     if (i === 0 && mayLackLink({ code: codeOf(fault) }))
-      return deadEnd ?? roundIndexHint(checked, lines) ?? statements?.breakOff();
+      return (
+        deadEnd ??
+        roundIndexHint(checked, lines) ??
+        (breakOffAdvice(statements).join('; ') || undefined)
+      );
     return (
       (i === 0 && numberingHint(fault, checked, renumbering)) ||
       (deadEnd ?? linkCause(fault, checked))
@@ -107,7 +112,8 @@ function linkCause(fault: ChainFault, checked: RejectedChain): string | undefine
       unrestoredHint(rejected, checked) ??
       newInputHint(rejected, checked) ??
       earlyCrashHint(rejected, checked) ??
-      informerHint(rejected, checked)
+      informerHint(rejected, checked) ??
+      inputAndCrashHint(rejected, checked)
     );
   if (at.variables === undefined) return undefined;
   const remedy = checked.requirements.witnesses
@@ -179,6 +185,28 @@ function informerHint({ fault }: Rejected, { model, first }: RejectedChain): str
   // With a deadline or uniform agreement, a witness may decide before it is told.
   if (!model || !('standings' in fault) || hasMoreWitnesses(model)) return undefined;
   return silenceHint(fault.standings, model, first);
+}
+
+/** One link changes a process's input, and also whether that process crashes. */
+function inputAndCrashHint(
+  { before, execution, fault }: Rejected,
+  { first }: RejectedChain,
+): string | undefined {
+  if (!before || !execution || !('standings' in fault)) return undefined;
+  const [changed, other] = [...before.inputs.keys()].filter(
+    (process) => before.inputs[process] !== execution.inputs[process],
+  );
+  if (changed === undefined || other !== undefined) return undefined;
+  const crashesIn = ({ crashes }: Execution): boolean =>
+    crashes.some(({ process }) => process === changed);
+  if (crashesIn(before) === crashesIn(execution)) return undefined;
+
+  const name = `p${changed + first}`;
+  return (
+    `this link changes both ${name}'s input and its messages; change the input in a link of its ` +
+    `own while ${name} is silent, and ${crashesIn(before) ? 'then restore' : 'before that, remove'} ` +
+    'its messages one at a time'
+  );
 }
 
 /** A crash before the last round loses the messages of several rounds at once. */

@@ -13,7 +13,7 @@ import {
   type PathRequest,
 } from '../statements/find-path.js';
 import { FileGuesses, recordCausesOf } from '../statements/guesses/guesses.js';
-import { breakOffText } from '../statements/missing-link.js';
+import { findBreakOff } from '../statements/missing-link.js';
 import type { StatementText } from '../statements/read-statements.js';
 import { chainInOrder, passChain, type StatedChain } from '../statements/stated-chain.js';
 import type { StatedLinks } from '../statements/stated-links.js';
@@ -77,6 +77,7 @@ export function* checkStatements(
   const isFinal = !chain || choice.check === check || check.kept === undefined;
   const final: Attempt = isFinal ? choice : yield* attempt(chain, check);
   const ends = wantedEnds(model, requirements);
+  const breakOff = once(() => stated && ends && findBreakOff(file, stated.graph, ends, model));
   const statements: StatementsSummary = {
     file,
     values: once(() => file.lists.map((it) => valuesOf(it, text.definitions))),
@@ -84,7 +85,8 @@ export function* checkStatements(
     isPath: inOrder === undefined || choice.chain !== inOrder,
     hasArbitraryEnds: path?.hasArbitraryEnds ?? false,
     summary: path?.summary,
-    breakOff: once(() => stated && ends && breakOffText(file, stated.graph, ends, model)),
+    breakOff: () => breakOff()?.text,
+    missingStatement: () => breakOff()?.statement?.(),
   };
   return { ...final, statements, connector };
 }
@@ -95,6 +97,7 @@ const NONE: StatementsSummary = {
   isPath: false,
   hasArbitraryEnds: false,
   breakOff: () => undefined,
+  missingStatement: () => undefined,
 };
 
 interface Choice extends Attempt {

@@ -29,7 +29,7 @@ export function headingOf(step: PlanStep, names: Names, segment = step.segment):
 }
 
 /** The process that the previous step has silenced, if this one then changes its input. */
-export function unheardIn({ continues, signs }: PlanStep): number | undefined {
+function unheardIn({ continues, signs }: PlanStep): number | undefined {
   const change = signs[0]!.segments[0];
   if (continues === undefined || change?.kind !== 'input') return undefined;
   const { kind, isForwards, round, process, level } = continues.segment;

@@ -19,10 +19,12 @@ import {
 } from '../../model/notation/pattern.js';
 import { executionKey, isSame } from '../../model/notation/same-execution.js';
 import { LinkTest } from '../../similarity/link/link-test.js';
+import { once } from '../../support/collections/lazy.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { LimitReached } from '../../support/work.js';
 import type { FileInstances } from './file-instances.js';
 import type { InstanceList } from './instances.js';
+import { type FamilyMember, missingStatement } from './missing-statement.js';
 import { NeighbourIndex } from './neighbours.js';
 import { placeOf } from './read-statements.js';
 import type { StatedGraph } from './stated-graph.js';
@@ -38,22 +40,32 @@ interface NamedExecution {
   readonly execution: Execution;
   /** Its shortest names. A range that skips a process gives two members the same execution. */
   readonly names: string[];
+  readonly members: FamilyMember[];
+}
+
+/** Where a file's links break off. */
+export interface BreakOff {
+  /** Names the missing link, in a sentence without its full stop. */
+  readonly text: string;
+  /** Returns a true statement with variables that gives this link and others, if one is found. */
+  readonly statement?: () => string | undefined;
 }
 
 const MAX_NAMES = 8;
+const MAX_MEMBERS = 3;
 
 type LinkEnds = readonly [Execution, Execution];
 
 /** The maximum number of inputs and receivers in the members of families that are considered. */
 const MAX_MEMBER_SIZE = 5_000_000;
 
-/** A sentence without its full stop, or undefined if the links lead from one end to the other. */
-export function breakOffText(
+/** Finds the missing link. Returns undefined if the links lead from one end to the other. */
+export function findBreakOff(
   file: FileInstances,
   graph: StatedGraph,
   [start, end]: readonly [Execution, Execution],
   model: Model,
-): string | undefined {
+): BreakOff | undefined {
   const { definitions } = file.text;
   const startNode = graph.find(start, model.rounds);
   const nodes = startNode === undefined ? [] : graph.reachedFrom(startNode);
@@ -76,20 +88,24 @@ export function breakOffText(
     ? firstLink([farthest[0]], index, (link) => isStated(link[1]))
     : undefined;
   const [from, to] = joining ?? farthest ?? [reached.at(-1)!];
-  const [here, there] = similarNames(
-    named.get(formatExecution(from))!,
-    named.get(formatExecution(to ?? index.closestTo(from) ?? end))!,
-  );
+  const source = named.get(formatExecution(from))!;
+  const target = named.get(formatExecution(to ?? index.closestTo(from) ?? end))!;
+  const [here, there] = similarNames(source, target);
   const lead =
     reached.length > 1 ? `the links lead as far as ${here}` : `no stated link leaves ${here}`;
   if (to === undefined)
-    return (
-      `${lead}, and no statements give ${here} ≈ ${there}, ` +
-      'which takes links (~) with one change each'
-    );
+    return {
+      text:
+        `${lead}, and no statements give ${here} ≈ ${there}, ` +
+        'which takes links (~) with one change each',
+    };
   const link = `${here} ~ ${there}`;
   const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
-  return skipped ? `${lead}; ${link} ${skipped}` : `${lead}, and no statement gives ${link}`;
+  if (skipped) return { text: `${lead}; ${link} ${skipped}` };
+  return {
+    text: `${lead}, and no statement gives ${link}`,
+    statement: once(() => missingStatement(source.members, target.members, graph, definitions)),
+  };
 }
 
 /** The names whose indices are closest, and then smallest, as in the lemma that would link them. */
@@ -134,11 +150,13 @@ function namedExecutions(
 ): ReadonlyMap<string, NamedExecution> {
   const { model, first } = definitions;
   const named = new Map<string, NamedExecution>();
-  const add = (execution: Execution, name: string | undefined): void => {
+  const add = (execution: Execution, name: string | undefined, member?: FamilyMember): void => {
     const key = formatExecution(execution);
-    const names = named.get(key)?.names;
+    const { names, members = [] } = named.get(key) ?? {};
+    if (member && members.length < MAX_MEMBERS) members.push(member);
     if (name === undefined || names?.includes(name)) return;
-    if (!names || name.length < names[0]!.length) named.set(key, { execution, names: [name] });
+    if (!names || name.length < names[0]!.length)
+      named.set(key, { execution, names: [name], members });
     else if (name.length === names[0]!.length && names.length < MAX_NAMES) names.push(name);
   };
   for (const text of graph.nodes) add(text.execution, text.name);
@@ -157,7 +175,8 @@ function namedExecutions(
       if (room < 0) break;
       // A family that no statement uses may have members outside the model.
       if (packed.load(executions[0]!)) continue;
-      add(executions[0]!, formatPattern(pattern, { ...modelValues(model), ...values }));
+      const name = formatPattern(pattern, { ...modelValues(model), ...values });
+      add(executions[0]!, name, { family: start, values });
     }
   }
   for (const execution of [...ends, ...graph.nodes.map((it) => it.execution)])

@@ -1,5 +1,6 @@
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
+import type { Hints } from '../../proof/faults/explain-fault.js';
 import { claimOf } from '../../proof/requirements/requirements.js';
 import { length } from '../../similarity/chain/derivation.js';
 import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
@@ -27,12 +28,17 @@ export function sketchAnswer(
   {
     statements,
     why,
-  }: { readonly statements?: StatementsSummary | undefined; readonly why?: true | undefined } = {},
+    hints = 'few',
+  }: {
+    readonly statements?: StatementsSummary | undefined;
+    readonly why?: true | undefined;
+    readonly hints?: Hints;
+  } = {},
 ): CheckAnswer {
   const { model, links, start, end, gaps } = sketch;
   const [result, ...meaning] = [
     ...sketchConclusion(sketch),
-    ...breakOffSentence(statements),
+    ...breakOffSentence(statements, hints),
     ...(why ? readingLines(statements) : []),
   ];
   const written = writtenGaps(sketch);

@@ -1,4 +1,6 @@
+import { breakOffAdvice } from '../../proof/advice/break-off.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
+import type { Hints } from '../../proof/faults/explain-fault.js';
 import type { StatementValues } from '../../proof/statements/values.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
@@ -7,9 +9,13 @@ import type { CheckAnswer } from '../answer.js';
 
 /* What a verdict adds for a file with statements. Each function has nothing to add for another. */
 
-export function breakOffSentence(statements: StatementsSummary | undefined): readonly string[] {
-  const text = statements?.breakOff();
-  return text === undefined ? [] : [`${capitalize(text)}.`];
+export function breakOffSentence(
+  statements: StatementsSummary | undefined,
+  hints: Hints,
+): readonly string[] {
+  const texts =
+    hints === 'all' ? breakOffAdvice(statements) : [statements?.breakOff() ?? []].flat();
+  return texts.map((text) => `${capitalize(text)}.`);
 }
 
 /** How each statement was read. */
