@@ -13,7 +13,7 @@ export interface Course {
   readonly habits: Habits;
 }
 
-export interface StackedCrash extends Crash {
+interface StackedCrash extends Crash {
   /** Whether the change that this crash was hiding has been made. */
   readonly hasServed: boolean;
 }

@@ -44,7 +44,7 @@ function describeInputs(processes: readonly number[], names: Names): string {
 }
 
 /** Words a goal as an instruction with its reason. */
-export function describeGoal(goal: ProofGoal, names: Names): string {
+function describeGoal(goal: ProofGoal, names: Names): string {
   return actionOf(goal, names) + reasonOf(goal, names);
 }
 

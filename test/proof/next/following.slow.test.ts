@@ -66,6 +66,19 @@ test('a chain goes on from an execution in which two processes crash in round 1'
   await expectVerified(textOf(model, completed(model, chain)));
 });
 
+test('a crash that only seems to be early does not use up the crash that a helper needs', () => {
+  const inputs = [0, 0, 0, 0, 0];
+  const silent = { process: 0, round: 1, reaches: [] };
+  const seeminglyEarly = { process: 1, round: 2, reaches: [2, 3, 4] };
+  const helper = { process: 4, round: 2, reaches: [] };
+  const milestones = [[], [silent, seeminglyEarly], [silent, seeminglyEarly, helper]];
+  const chain = completed(
+    modelOf(5, 3),
+    milestones.map((crashes) => ({ inputs, crashes })),
+  );
+  expect(chain.at(-1)).toEqual({ inputs: [1, 1, 1, 1, 1], crashes: [] });
+});
+
 function modelOf(n: number, f: number): Model {
   return { n, f, rounds: f };
 }
