@@ -1,42 +1,93 @@
-import { type CodeAction, CodeActionKind, type Range, type TextEdit } from 'vscode-languageserver';
+import {
+  type CodeAction,
+  CodeActionKind,
+  type Position,
+  type Range,
+  type TextEdit,
+} from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { adviseOn, withFix } from '../../proof/advice/advise.js';
+import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { MAX_DRAFT_LINES } from '../../proof/fix/draft.js';
-import type { Diagnostic, FixEdit } from '../../support/input/diagnostic.js';
+import { planNextStep } from '../../proof/next/plan-next-step.js';
+import type { Diagnostic, Fix, FixEdit } from '../../support/input/diagnostic.js';
 import { openInput } from '../../support/input/input.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { checkText } from './chain-text.js';
 import { diagnoseProof, formatOf } from './diagnose.js';
 
-/** Searches for a fix for the error at the start of a range, or else the first one on its line. */
+/**
+ * Searches for a fix for the error at the start of a range, or else the first one on its line. At
+ * the end of an unfinished chain, and at an invalid link without a fix, it offers the next line.
+ */
 export async function quickFixActions(
   document: TextDocument,
   { start }: Range,
   signal: AbortSignal,
 ): Promise<readonly CodeAction[]> {
-  if (document.lineCount > MAX_DRAFT_LINES) return [];
-  const { hint = '', fix } = (await fixedError(document, start, signal)) ?? {};
-  if (fix === undefined) return [];
+  if (document.lineCount > MAX_DRAFT_LINES) {
+    return [];
+  }
+  const offer = await offerAt(document, start, signal);
+  if (offer === undefined) {
+    return [];
+  }
+
+  const { title, fix, ...preference } = offer;
   const edit = { changes: { [document.uri]: fix.edits.map(textEdit) } };
-  return [{ title: capitalize(hint), kind: CodeActionKind.QuickFix, isPreferred: true, edit }];
+  return [{ title, kind: CodeActionKind.QuickFix, ...preference, edit }];
 }
 
-async function fixedError(
+interface Offer extends Pick<CodeAction, 'title' | 'isPreferred'> {
+  readonly fix: Fix;
+}
+
+async function offerAt(
   document: TextDocument,
-  start: Range['start'],
+  start: Position,
   signal: AbortSignal,
-): Promise<Diagnostic | undefined> {
+): Promise<Offer | undefined> {
   const format = formatOf(document);
-  if (format === 'proof')
-    return (await diagnoseProof(await openInput(document.getText()), signal, start.line + 1))[0];
-  if (format !== 'chain') return undefined;
+  const line = start.line + 1;
+  if (format === 'proof') {
+    const [error] = await diagnoseProof(await openInput(document.getText()), signal, line);
+    return error && fixOffer(error);
+  }
+  if (format !== 'chain') {
+    return undefined;
+  }
+
   const checked = await checkText(document.getText(), signal);
-  if (checked.status !== 'rejected') return undefined;
+  if (checked.status !== 'rejected') {
+    return nextLineOffer(checked, line);
+  }
+
   const advice = await adviseOn(checked);
-  const onLine = advice.diagnostics.filter((it) => it.at?.line === start.line + 1);
+  const onLine = advice.diagnostics.filter((it) => it.at?.line === line);
   // An error about a witness starts one column after its sign.
-  const error = onLine.findLast((it) => it.at!.column <= start.character + 2) ?? onLine[0];
-  return error && withFix(advice, advice.diagnostics.indexOf(error));
+  const error = onLine.findLast((it) => it.at && it.at.column <= start.character + 2) ?? onLine[0];
+  if (error === undefined) {
+    return undefined;
+  }
+  const index = advice.diagnostics.indexOf(error);
+  const offer = fixOffer(await withFix(advice, index));
+  return offer ?? (index === 0 ? nextLineOffer(checked, line) : undefined);
+}
+
+function fixOffer({ hint = '', fix }: Diagnostic): Offer | undefined {
+  return fix && { title: capitalize(hint), isPreferred: true, fix };
+}
+
+/**
+ * Editors list titles unasked, so this one does not quote the line. It is not the preferred action
+ * either, which an editor may apply automatically.
+ */
+async function nextLineOffer(checked: CheckedChain, line: number): Promise<Offer | undefined> {
+  const next = await planNextStep(checked, { withLine: true });
+  if (!next?.fix || line < next.at.line) {
+    return undefined;
+  }
+  return { title: `Insert the next step after line ${next.at.line}`, fix: next.fix };
 }
 
 function textEdit({ line, column, length, text }: FixEdit): TextEdit {

@@ -7,6 +7,7 @@ import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { CodeAction, CompletionItem } from 'vscode-languageserver';
 import { createMessageConnection } from 'vscode-languageserver/node';
+import { TextDocument } from 'vscode-languageserver-textdocument';
 import { serve } from '../../../src/app/language-server/server.js';
 import { lyingProof } from '../../../src/proof/byzantine/construction.js';
 import { formatWindows } from '../../../src/proof/byzantine/format.js';
@@ -120,6 +121,37 @@ slowTest('applying the quick fixes for wrong witnesses makes every link valid', 
     await editor.write(wrong.join('\n'));
   }
   expect(await editor.write(wrong.join('\n'))).toMatchObject([{ code: 'claim.unproven' }]);
+  await editor.close();
+});
+
+test('an unfinished chain has its goals at its end, and code actions finish it', async () => {
+  const editor = await Editor.open('answer.chain');
+  let document = TextDocument.create(editor.uri, 'chain', 0, HEAD);
+  const [note] = await editor.write(HEAD);
+  expect(note).toMatchObject({ code: 'claim.unproven', range: { start: { line: 3 } } });
+  expect(note?.message).toMatch(/Open goals:.*change p0's input.*silence p0/s);
+  expect(note?.message).not.toContain('p0@1');
+  expect(await editor.askAt('codeAction', 2, 0)).toEqual([]);
+
+  let diagnostics = [note];
+  for (let line = 3; line < 3 + 15; line++) {
+    const [action] = await editor.askAt<CodeAction[]>('codeAction', line, 0);
+    expect(action?.title).toBe(`Insert the next step after line ${line + 1}`);
+    expect(action?.isPreferred).toBeUndefined();
+    const text = TextDocument.applyEdits(document, action?.edit?.changes?.[editor.uri] ?? []);
+    document = TextDocument.create(editor.uri, 'chain', 0, text);
+    diagnostics = await editor.write(text);
+  }
+  expect(diagnostics).toEqual([]);
+  expect(await editor.askAt('codeAction', 3 + 15, 0)).toEqual([]);
+  await editor.close();
+});
+
+test('an invalid link without a fix gets the next step of the execution before it', async () => {
+  const editor = await Editor.open('answer.chain');
+  await editor.write('sameview/chain 1\nn=4 f=2\n0000\n~ 0110 p0@1\n');
+  const actions = await editor.askAt<CodeAction[]>('codeAction', 3, 0);
+  expect(actions.map(({ title }) => title)).toEqual(['Insert the next step after line 3']);
   await editor.close();
 });
 
