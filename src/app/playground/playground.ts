@@ -103,7 +103,10 @@ class Playground {
     this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
     this.#runner = new SessionRunner(
       python,
-      (remarks) => this.#source.mark(remarks),
+      (remarks, goals) => {
+        this.#source.mark(remarks);
+        this.#source.showGoals(goals, () => this.#askForNextLine());
+      },
       (session) => this.#load(session),
     );
     this.#runner.explorer.onEdit = (source) => {
@@ -218,6 +221,11 @@ class Playground {
   #startOf({ starts = [], questions = [] }: Tab): Example {
     const [example] = starts.flatMap((it) => this.#examples.get(it.example) ?? []);
     return example ?? { name: '', line: questions[0]!.line, files: {} };
+  }
+
+  /** Checks once with `--next`. The command line stays, so each line has to be asked for. */
+  #askForNextLine(): void {
+    this.#runner.run({ ...this.#session, line: `${this.#session.line} --next` });
   }
 
   /** Displays a tab's current session, and runs it after `delay` milliseconds. */

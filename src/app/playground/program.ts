@@ -2,6 +2,7 @@ import { EXIT } from '../../commands/framework/host/host.js';
 import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../../explorer/browser/frame/embedded.js';
 import type { PageAssets } from '../../explorer/html.js';
+import type { NextStep } from '../../proof/next/next-step.js';
 import type { TracedRound } from '../../topics/algorithms/engine/runtime/simulator/trace.js';
 import type { PythonAssets } from '../../topics/algorithms/isolation/browser/python-assets.js';
 import { WorkerSupervisor } from '../../topics/algorithms/isolation/browser/supervisor.js';
@@ -37,6 +38,8 @@ export interface ProgramOutput {
   readonly verdict?: string | undefined;
   /** If the input is valid but unfinished, what it lacks. */
   readonly missing?: string | undefined;
+  /** The open goals that `check` has found, and the file that has them. */
+  readonly goals?: { readonly file: string; readonly next: NextStep } | undefined;
   readonly remarks?: readonly FileRemark[];
   readonly counterexample?: CounterexampleData | undefined;
   /** The files that the commands wrote, as text. */

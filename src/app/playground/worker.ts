@@ -5,6 +5,7 @@ import type { FileRemark } from '../../explorer/browser/editing/source-editor.js
 import { missingFrom } from '../../explorer/editing/status.js';
 import { packText } from '../../explorer/editor/packed-text.js';
 import { hashesOf } from '../../explorer/html.js';
+import type { CheckReport } from '../../report/chain/check-report.js';
 import { progressText } from '../../report/progress.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { TaskDescription } from '../../support/work.js';
@@ -73,6 +74,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       printed,
       verdict: verdictOf(result),
       missing: missingFrom(result.data),
+      goals: input.commands.at(-1)?.[0] === 'check' ? goalsOf(result) : undefined,
       remarks: remarksOf(result),
       counterexample:
         input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
@@ -103,6 +105,11 @@ function counterexampleOf({ data }: Captured): CounterexampleData | undefined {
   if (data?.['verdict'] !== 'refuted') return undefined;
   const { again, notes, trace } = data as unknown as CounterexampleData;
   return { again, notes, trace };
+}
+
+function goalsOf({ data }: Captured): ProgramOutput['goals'] {
+  const { file, next } = (data ?? {}) as Partial<CheckReport>;
+  return file !== undefined && next ? { file: file.replace(/^\.\//, ''), next } : undefined;
 }
 
 function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {

@@ -6,9 +6,11 @@ import { formatSession, type Session } from '../../../src/app/playground/session
 import { sharedChromium, Visit } from '../../explorer/browser/chromium.js';
 import {
   editorText,
+  expectLinesOnRequest,
   expectSlipsByTapping,
   hasStatus,
   PHONE,
+  SILENT,
 } from '../../explorer/browser/tapping.js';
 import { largest, thoroughTest } from '../../law.js';
 
@@ -343,6 +345,18 @@ test('an unfinished proof is only valid so far, and its figure can be saved', as
   expect(await visit.violations()).toEqual([]);
   const figure = { name: 'figure.svg', text: expect.stringMatching(/^<svg/) };
   expect(await visit.saved('Save figure')).toEqual(figure);
+});
+
+test('an unfinished chain gets each next line on request', async () => {
+  const files = { 'mine.chain': SILENT };
+  await expectLinesOnRequest(await open({ line: 'check mine.chain', files }));
+});
+
+test('with few hints, an unfinished chain has no goals', async () => {
+  const files = { 'mine.chain': SILENT };
+  const visit = await open({ line: 'check mine.chain --hints few', files });
+  expect(await visit.text('.verdict.open')).toBe('Valid so far');
+  expect(await visit.page.locator('.goals').isVisible()).toBe(false);
 });
 
 test('two windows stay in step, so that neither can erase the other’s work', async () => {

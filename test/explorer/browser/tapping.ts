@@ -65,3 +65,26 @@ export async function expectProofByTapping(visit: Visit): Promise<void> {
   expect(stdout).toContain('accepted: a valid chain of 15 links');
   expect(await visit.overflow()).toBeLessThanOrEqual(0);
 }
+
+/** A chain that stops where p0's input can change. */
+export const SILENT =
+  'sameview/chain 1\nn=4 f=1\n0000\n~ 0000 p0@1-p3\n~ 0000 p0@1-p2,p3\n~ 0000 p0@1\n';
+
+/** Continues `SILENT` by one line, which is hidden until it is asked for, as is the one after it. */
+export async function expectLinesOnRequest(visit: Visit): Promise<void> {
+  const goals = visit.page.locator('.goals');
+  await goals.getByText("change p0's input").waitFor();
+  expect(await visit.text('.cm-activeLine')).toBe('~ 0000 p0@1');
+  expect(await visit.page.locator('body').innerText()).not.toContain('1000');
+
+  await visit.click('Show next line');
+  await goals.getByText('~ 1000 p0@1').waitFor();
+  expect(await editorText(visit)).toBe(SILENT);
+
+  await visit.click('Insert');
+  await goals.getByText('restore p0').waitFor();
+  expect(await editorText(visit)).toBe(`${SILENT}~ 1000 p0@1\n`);
+  expect(await visit.text('.cm-activeLine')).toBe('~ 1000 p0@1');
+  expect(await visit.text('.goals .row')).toBe('Show next line');
+  expect(await visit.violations()).toEqual([]);
+}

@@ -54,10 +54,10 @@ export class SessionRunner {
   /** The result of the current job, while its diagram is still being drawn. */
   #undrawn: Evaluation | undefined;
 
-  /** `mark` is called with the errors of each result, and `open` with an algorithm to edit. */
+  /** `mark` is called with each result's errors and goals, and `open` with an algorithm to edit. */
   constructor(
     readonly python: PythonSupport | undefined,
-    readonly mark: (remarks: readonly FileRemark[]) => void,
+    readonly mark: (remarks: readonly FileRemark[], goals?: Evaluation['goals']) => void,
     open: (session: Session) => void,
   ) {
     this.result = new ResultPanel(open);
@@ -151,7 +151,7 @@ export class SessionRunner {
     this.result.show(evaluation);
     this.#figure = evaluation.figure;
     set(this.saveFigure, 'hidden', this.#figure === undefined);
-    this.mark(evaluation.remarks ?? []);
+    this.mark(evaluation.remarks ?? [], evaluation.goals);
   }
 
   /** Stops the job, and prepares for another run of a session like this one. */

@@ -6,6 +6,7 @@ import type { ChainOptions } from '../../../explorer/editable-text.js';
 import { Editor, type UndoHistory } from '../../../explorer/editor/editor.js';
 import type { DocumentHistory } from '../../../explorer/editor/store/document-history.js';
 import type { Documents } from '../../../explorer/editor/store/documents.js';
+import type { ProgramOutput } from '../program.js';
 import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
 import { hintFor, type Tab } from '../tabs.js';
 import { languageIn } from './languages.js';
@@ -120,6 +121,10 @@ export class SourcePanel {
     this.editing.mark(remarks, (file) => this.#showFile(file));
   }
 
+  showGoals(goals: ProgramOutput['goals'], askForLine: () => void): void {
+    this.editing.goals.show(goals?.file === this.editing.file ? goals.next : undefined, askForLine);
+  }
+
   #chainOptions(): ChainOptions | string | undefined {
     const { file, editor } = this.editing;
     if (!file.endsWith('.chain') && !editor.text.startsWith('sameview/chain')) return undefined;
@@ -131,6 +136,7 @@ export class SourcePanel {
     this.#files.value = name;
     this.#name.value = name;
     this.editing.open(name, name === '' ? '' : (this.#session.files[name] as string));
+    this.editing.goToOpenEnd();
   }
 
   #edit(text: string, isTyped: boolean): void {

@@ -1,7 +1,11 @@
 import { capitalize } from '../../../support/text/capitalize.js';
 import { type ChainSource, writtenSource } from '../../editable-text.js';
-import { checkSource, formatOf, sourceSubject } from '../../editing/check-source.js';
-import { openEndOf } from '../../editing/draft.js';
+import {
+  checkSource,
+  formatOf,
+  type SourceStatus,
+  sourceSubject,
+} from '../../editing/check-source.js';
 import { Editor } from '../../editor/editor.js';
 import { languageOf } from '../../editor/language.js';
 import { packText, unpackText } from '../../editor/packed-text.js';
@@ -153,17 +157,14 @@ export class EditPage implements Mode {
 
   /** Puts the cursor at the end of an unfinished chain, or else at the link that was on screen. */
   #placeCursor(before: Mode | undefined): void {
-    const { builder, editor } = this.#editing;
-    const { draft } = builder;
-    if (draft === undefined) return;
-
     const isRejected = before?.subject && rejectionOf(before.subject);
-    const end = isRejected ? undefined : openEndOf(draft);
+    if (!isRejected && this.#editing.goToOpenEnd()) return;
+
+    const { builder, editor } = this.#editing;
+    const { steps = [] } = builder.draft ?? {};
     // The explorer also counts the links inside a gap, which have no line.
-    const hasGaps = draft.steps.some((step) => step.isGap);
-    const viewed = hasGaps ? undefined : draft.steps[Number(before?.link)];
-    if (end) editor.moveToEndOf(end.at.line);
-    else if (viewed) editor.goTo({ ...viewed.at, message: '' });
+    const step = steps.some((it) => it.isGap) ? undefined : steps[Number(before?.link)];
+    if (step) editor.goTo({ ...step.at, message: '' });
   }
 
   /** Brings the page and the URL up to date with the current document. */
@@ -196,18 +197,40 @@ export class EditPage implements Mode {
   }
 
   async #showStatus(signal: AbortSignal): Promise<void> {
-    const { verdict, tone, words, fault, findFix } = await checkSource(this.#source, signal);
+    const status = await checkSource(this.#source, signal);
     if (signal.aborted) return;
+    const { verdict, tone, words, fault } = status;
     fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), words);
     // A rejected proof has no chain to show.
     const hasLinks = verdict === 'rejected' && formatOf(this.#source) === 'chain';
     this.#leave.disabled = fault !== undefined && !hasLinks;
+    const findFix = this.#showGoals(status, signal);
     const place = { file: this.#editing.file, line: 1, column: 1, ...fault?.at };
     this.#editing.mark(
       fault
         ? [{ ...place, findFix, hint: fault.hint, message: `${fault.code}: ${fault.message}` }]
         : [],
     );
+  }
+
+  /** Shows the open goals. Returns a search for a fix that shows them too if it finds none. */
+  #showGoals({ next, plan, findFix }: SourceStatus, signal: AbortSignal): SourceStatus['findFix'] {
+    const { goals } = this.#editing;
+    const askForLine = async (): Promise<void> => {
+      const planned = await plan?.({ withLine: true });
+      if (signal.aborted) return;
+      goals.show(planned);
+      if (!planned?.fix) this.#editing.tell('No next line was found for this chain.');
+    };
+    goals.show(next, askForLine);
+    if (findFix === undefined) return undefined;
+
+    return async () => {
+      const found = await findFix();
+      const planned = found.fix ? undefined : await plan?.({ withLine: false });
+      if (!signal.aborted) goals.show(planned, askForLine);
+      return found;
+    };
   }
 
   async #explore(place: string): Promise<void> {

@@ -1,6 +1,7 @@
 import type { Diagnostic, Fix } from '../../../support/input/diagnostic.js';
 import { fitsText } from '../../../support/input/fix.js';
 import type { ChainOptions } from '../../editable-text.js';
+import { openEndOf } from '../../editing/draft.js';
 import type { Editor, ErrorMark } from '../../editor/editor.js';
 import type { DocumentHistory } from '../../editor/store/document-history.js';
 import type { Documents } from '../../editor/store/documents.js';
@@ -9,6 +10,7 @@ import type { BoardView } from '../widgets/board-view.js';
 import { menu, textButton } from '../widgets/controls.js';
 import { save } from '../widgets/download.js';
 import { ChainBuilder } from './chain-builder.js';
+import { GoalsPanel } from './goals-panel.js';
 
 /** A diagnostic or note about a location in a file. */
 export interface FileRemark extends ErrorMark {
@@ -38,6 +40,7 @@ export class SourceEditor {
   );
   readonly body: Child;
   readonly builder: ChainBuilder;
+  readonly goals: GoalsPanel;
   file = '';
 
   /** `options` gives the argument of `ChainBuilder.show`, and `openChain` gets a new text. */
@@ -49,7 +52,15 @@ export class SourceEditor {
   ) {
     const keys = 'Tab indents. To leave the editor, press Escape and then Tab.';
     const help = h('p', { class: 'editor-keys minor' }, keys);
-    this.body = [this.#notice, this.#signs, editor.element, help, this.#remarks];
+    this.goals = new GoalsPanel(editor);
+    this.body = [
+      this.#notice,
+      this.#signs,
+      editor.element,
+      help,
+      this.#remarks,
+      this.goals.element,
+    ];
     this.builder = new ChainBuilder(editor, View, openChain);
     editor.onUpdate = () => {
       this.builder.show(options());
@@ -60,6 +71,14 @@ export class SourceEditor {
   open(file: string, text: string): void {
     this.file = file;
     this.editor.open(file, text);
+    this.goals.show(undefined);
+  }
+
+  /** Moves the cursor to the end of an unfinished chain. Returns false for any other text. */
+  goToOpenEnd(): boolean {
+    const end = this.builder.draft && openEndOf(this.builder.draft);
+    if (end) this.editor.moveToEndOf(end.at.line);
+    return end !== undefined;
   }
 
   /** Shows what can be undone, and the `notices` unless the work is not saved. */

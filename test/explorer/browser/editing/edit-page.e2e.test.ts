@@ -6,7 +6,15 @@ import { unpackText } from '../../../../src/explorer/editor/packed-text.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedFolder } from '../../../folder.js';
 import { sharedChromium, type Visit } from '../chromium.js';
-import { editorText, expectProofByTapping, hasStatus, PHONE, tapLink } from '../tapping.js';
+import {
+  editorText,
+  expectLinesOnRequest,
+  expectProofByTapping,
+  hasStatus,
+  PHONE,
+  SILENT,
+  tapLink,
+} from '../tapping.js';
 
 const folder = sharedFolder();
 const chromium = sharedChromium();
@@ -75,13 +83,24 @@ const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
 const editFile = async (stdin: string, options = '') =>
   edit(`${await chromium.write(`explore -${options}`, { stdin })}#edit`, PHONE);
 
-const SILENT = 'sameview/chain 1\nn=4 f=1\n0000\n~ 0000 p0@1-p3\n~ 0000 p0@1-p2,p3\n~ 0000 p0@1\n';
-
 test('the editor opens at the end of an unfinished chain', async () => {
   const visit = await chromium.explore('-', { stdin: SILENT });
   await visit.click('Edit', 'link');
   await hasStatus(visit, 'Valid so far');
   expect(await visit.text('.cm-activeLine')).toBe('~ 0000 p0@1');
+});
+
+test('an unfinished chain has its goals, and gets each next line on request', async () => {
+  await expectLinesOnRequest(await editFile(SILENT));
+});
+
+test('an invalid link without a fix gets the goals of the execution before it', async () => {
+  const visit = await editFile('sameview/chain 1\nn=4 f=2\n0000\n~ 0110 p0@1\n');
+  expect(await visit.page.locator('.goals').isVisible()).toBe(false);
+  await visit.click('Find a fix');
+  await visit.click('Show next line');
+  await visit.click('Insert');
+  expect(await editorText(visit)).toMatch(/\n0000\n~p\d 0000 p0@2\S+\n~ 0110 p0@1\n$/);
 });
 
 test('Edit opens the chain on the screen, and Documents has the edited one', async () => {
