@@ -110,11 +110,13 @@ function reasonLines(
   const own = prose(passages.filter(Boolean).join(' '), width);
   if (rejection && level.to === wholeOf(level).to) {
     const { place, code, link, message, hint, fix } = rejection;
+    // The words for an invalid link end with its hint.
+    const isHintShown = level.isLink && shown.fault !== undefined;
     const details = link === undefined ? `: ${message}` : '';
     return [
       ...(level.links === 0n ? [] : own),
       ...prose(`${place}: ${code}${details}`, width, 'bad'),
-      ...(hint ? prose(`hint: ${hint}`, width) : []),
+      ...(hint && !isHintShown ? prose(`hint: ${hint}`, width) : []),
       ...fixLines(fix).map((text) => ({ text })),
     ];
   }

@@ -71,5 +71,5 @@ function faultIn(level: ChainSpan, subject: ChainSubject): string | undefined {
   if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;
   // The name of a process or an execution keeps its case.
   const sentence = `${reason}.`.replace(/^[a-z]+ /, capitalize);
-  return hint === undefined ? sentence : `${sentence} Hint: ${hint}.`;
+  return hint === undefined ? sentence : `${sentence} Hint: ${hint.replace(/(?<![.?])$/, '.')}`;
 }

@@ -202,10 +202,10 @@ function inputAndCrashHint(
   if (crashesIn(before) === crashesIn(execution)) return undefined;
 
   const name = `p${changed + first}`;
+  const remedy = crashesIn(before) ? 'then restore' : 'before that, remove';
   return (
     `this link changes both ${name}'s input and its messages; change the input in a link of its ` +
-    `own while ${name} is silent, and ${crashesIn(before) ? 'then restore' : 'before that, remove'} ` +
-    'its messages one at a time'
+    `own while ${name} is silent, and ${remedy} its messages one at a time`
   );
 }
 

@@ -225,7 +225,7 @@ class NewLinkCounter {
     return this.#assignments.capped.length > 0 ? 0 : links.size;
   }
 
-  /** Whether an instance next to the missing link is false. This rules out most candidates quickly. */
+  /** Whether an instance next to the missing link is false. That rules out most candidates. */
   #failsNearby({ patterns, example }: Candidate): boolean {
     this.#spend();
     return [...example].some(([variable, value]) =>

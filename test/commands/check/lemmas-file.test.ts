@@ -17,7 +17,11 @@ slowTest.each([
   ['no undo', PROOF.replace(/.*undo silence\(p\).*/, ''), /:20:5: .* p0 has not been restored/],
   ['a receiver that tells', TALKATIVE, /receiver p3 can still tell.*second {2}0000 p0@1-p3/s],
   ['a wrong end', PROOF.replace(/remove p.*/, ''), /reached +0000 p0@2\n +required +0000 p0@1\n/],
-  ['a copied slip', PROOF.replaceAll('(q) from round k+1', '(q) from round k'), /lines 13 and 15/],
+  [
+    'a copied slip',
+    PROOF.replaceAll('(q) from round k+1', '(q) from round k'),
+    /on line 13, and undo .* on line 15/,
+  ],
   ['r for rounds', PROOF.replace('≤ rounds', '≤ r'), /did you mean rounds instead of r/],
 ])('the error of a proof with %s names its cause', async (_, text, cause) => {
   expect((await check(text)).stdout).toMatch(cause);

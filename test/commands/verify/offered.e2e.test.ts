@@ -13,7 +13,7 @@ shareScenarioWorker();
 const folder = sharedFolder();
 const UNFINISHED = 'sameview/chain 1\nn=3 f=1\n000\n~p1 000 p0@1-p2\n';
 
-test('the hint for an unfinished chain names verify, but in the library it names an option', async () => {
+test('the hint for an unfinished chain names verify, or an option in the library', async () => {
   const { stderr } = await sameview('check -', { stdin: UNFINISHED });
   expect(stderr).toContain('use "sameview verify" to make this an error');
 
@@ -36,7 +36,7 @@ test('the playground shows the chain of verify as it shows that of check', () =>
   expect(exploreCommands([['verify', ...args]])).toEqual([['explore', ...args]]);
 });
 
-test('an update warns if a scenario that only expected verify to succeed loses its proof', async () => {
+test('an update warns if a scenario in which verify succeeded loses its proof', async () => {
   const scenario = { format: 'sameview/scenario', version: 1, run: 'verify a.chain', expect: {} };
   writeFileSync(join(folder, 'scenario.json'), JSON.stringify(scenario));
   writeFileSync(join(folder, 'a.chain'), UNFINISHED);

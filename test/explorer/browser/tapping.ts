@@ -70,7 +70,7 @@ export async function expectProofByTapping(visit: Visit): Promise<void> {
 export const SILENT =
   'sameview/chain 1\nn=4 f=1\n0000\n~ 0000 p0@1-p3\n~ 0000 p0@1-p2,p3\n~ 0000 p0@1\n';
 
-/** Continues `SILENT` by one line, which is hidden until it is asked for, as is the one after it. */
+/** Continues `SILENT` by one line, which is hidden until it is asked for, like the next one. */
 export async function expectLinesOnRequest(visit: Visit): Promise<void> {
   const goals = visit.page.locator('.goals');
   await goals.getByText("change p0's input").waitFor();
