@@ -24,7 +24,7 @@ import { variablesText } from '../../support/input/diagnostic.js';
 import { LimitReached } from '../../support/work.js';
 import type { FileInstances } from './file-instances.js';
 import type { InstanceList } from './instances.js';
-import { type FamilyMember, missingStatement } from './missing-statement.js';
+import { type IndexedName, missingStatement } from './missing-statement.js';
 import { NeighbourIndex } from './neighbours.js';
 import { placeOf } from './read-statements.js';
 import type { StatedGraph } from './stated-graph.js';
@@ -40,7 +40,7 @@ interface NamedExecution {
   readonly execution: Execution;
   /** Its shortest names. A range that skips a process gives two members the same execution. */
   readonly names: string[];
-  readonly members: FamilyMember[];
+  readonly members: IndexedName[];
 }
 
 /** Where a file's links break off. */
@@ -150,7 +150,7 @@ function namedExecutions(
 ): ReadonlyMap<string, NamedExecution> {
   const { model, first } = definitions;
   const named = new Map<string, NamedExecution>();
-  const add = (execution: Execution, name: string | undefined, member?: FamilyMember): void => {
+  const add = (execution: Execution, name: string | undefined, member?: IndexedName): void => {
     const key = formatExecution(execution);
     const { names, members = [] } = named.get(key) ?? {};
     if (member && members.length < MAX_MEMBERS) members.push(member);

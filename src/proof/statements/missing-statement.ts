@@ -19,7 +19,7 @@ import { LimitReached } from '../../support/work.js';
 import type { StatedGraph } from './stated-graph.js';
 
 /** An execution as a member of a family: α_3^0 is α_j^i for j=3 and i=0. */
-export interface FamilyMember {
+export interface IndexedName {
   readonly family: NamePattern;
   readonly values: IndexValues;
 }
@@ -39,8 +39,8 @@ const MAX_INDICES = 6;
  * @param to the names of its second execution
  */
 export function missingStatement(
-  from: readonly FamilyMember[],
-  to: readonly FamilyMember[],
+  from: readonly IndexedName[],
+  to: readonly IndexedName[],
   graph: StatedGraph,
   definitions: Definitions,
 ): string | undefined {
@@ -101,7 +101,7 @@ interface Slot {
 
 /** Yields the same names with variables in some of their indices. */
 function* generalisations(
-  members: readonly FamilyMember[],
+  members: readonly IndexedName[],
   { model }: Definitions,
 ): Generator<Candidate> {
   const slots = members.flatMap(({ family, values }) =>

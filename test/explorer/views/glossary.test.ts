@@ -11,6 +11,7 @@ describe('the glossary of the documentation', () => {
     expect(groups.map(({ title }) => title)).toEqual([
       'The lower bound',
       'Figures',
+      'Checks and scenarios',
       'Rollback-recovery',
       'State machine replication',
     ]);
