@@ -1,4 +1,4 @@
-import type { Execution } from '../../kernel/model/execution.js';
+import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { type Definitions, indicesOf } from '../../model/notation/definitions.js';
 import { modelValues, variablesOf } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
@@ -41,6 +41,10 @@ export function* missingLinks(notation: OwnNotation): Work<readonly FixCandidate
     (yield* smallLinks(model, ends, MAX_LINKS, (between) => nameOf(between) !== undefined)) ??
     (yield* smallLinks(model, ends, MAX_LINKS));
   if (path === undefined || path.length < 3) return [];
+  // A proof ends where all inputs are 1, so links that lead on from there are a detour.
+  const { claim, to } = checked.requirements;
+  const passed = path.slice(failing > 1 ? 0 : 1, -1);
+  if (claim !== 'similar' && !to && passed.some((between) => isUnanimous(between, 1))) return [];
   const witnesses = path.slice(1).map((after, i) => compare(model, path[i]!, after).witnesses);
   if (witnesses.some((processes) => processes.length === 0)) return [];
   const witnessEdits = witnesses.map(([process]) =>

@@ -21,7 +21,8 @@ export function describeNextStep(next: NextStep): readonly string[] {
       : 'Open goals:';
   const tree = shown.map((goal, depth) => {
     const branch = depth === 0 ? '' : '└ ';
-    return `${'  '.repeat(Math.max(1, depth))}${branch}${describeGoal(goal, names)}`;
+    const label = depth === shown.length - 1 ? 'next: ' : '';
+    return `${'  '.repeat(Math.max(1, depth))}${branch}${label}${describeGoal(goal, names)}`;
   });
 
   const position = `${truncatedNotation(execution, names)} on line ${at.line}`;
@@ -73,7 +74,7 @@ function reasonOf(goal: ProofGoal, names: Names): string {
       // The goals above and below these already explain them.
       return '';
     case 'nobody-hears':
-      return `, because no other process hears from ${subject} now`;
+      return `, which is safe because no other process hears from ${subject} now`;
     case 'would-reveal-input':
       return ', or the others would see its input change';
     case 'would-tell':
@@ -83,10 +84,10 @@ function reasonOf(goal: ProofGoal, names: Names): string {
     case 'frees-crash':
       return ' to a correct process, because its crash is not needed now';
     case 'last-round':
-      return `, because ${subject} has no round left to tell anyone`;
+      return `, which is safe because ${subject} has no round left to tell anyone`;
     case 'receiver-silent':
-      return `, because ${subject} is silent afterwards`;
+      return `, which is safe because no correct process hears from ${subject} afterwards`;
     case 'unnoticed':
-      return ', because a correct process will not notice';
+      return ', which is safe because a correct process will not notice';
   }
 }

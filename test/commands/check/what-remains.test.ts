@@ -16,7 +16,9 @@ describe('the open goals', () => {
     expect(exit).toBe(code);
     expect(stdout).toContain('Continue from 000 p0@1 on line 4.');
     expect(stdout).toContain('the inputs of p0, p1, p2.');
-    expect(stdout).toContain("change p0's input, because no other process hears from p0 now");
+    expect(stdout).toContain(
+      "next: change p0's input, which is safe because no other process hears from p0 now",
+    );
     expect(stdout).not.toContain('100 p0@1');
   });
 
@@ -123,6 +125,51 @@ describe('the next line', () => {
   test('is printed as a fix', async () => {
     const { stdout } = await sameview('check - --next', { stdin: SILENCED });
     expect(stdout).toContain('5 + ~ 100 p0@1');
+  });
+});
+
+describe('advice on a wrong line', () => {
+  const TWO_INPUTS =
+    'n=3 f=1\nα^0 ~ α_1^0 ~ α_2^0 ~ β_2^0 ~ β_1^0 ~ α^1\n~ α_1^1 ~ α_2^1 ~ β_2^1\n';
+  const PROOF = `${TWO_INPUTS}~ β_1^1 ~ α^2 ~ α_1^2 ~ α_2^2 ~ β_2^2 ~ β_1^2\n~ 111`;
+
+  test.each([
+    ['\n~ 110 p1@1 p2@1\n~ 111\n', '\n# ~ 110 p1@1 p2@1\n# ~ 111\n'],
+    ['\n~ 110 p2@2\n', '\n# ~ 110 p2@2\n'],
+    ['\n= α^3\n~ 111 p1@1\n', '\n= α^3\n# ~ 111 p1@1\n'],
+    [' ~ 111 p1@1 ~ 000', ' # ~ 111 p1@1 ~ 000'],
+  ])('turns %j after a whole proof into comments', async (surplus, comments) => {
+    const text = PROOF + surplus;
+    const [error] = (await check(text)).diagnostics;
+    expect(error?.hint).toContain('the proof is already complete at line 5');
+    expect(editedLines(text.split('\n'), error?.fix?.edits ?? []).join('\n')).toBe(
+      PROOF + comments,
+    );
+  });
+
+  test('does not insert links that pass the end of the proof', async () => {
+    const text = PROOF.replace(/111$/, '111 p1@1');
+    expect((await check(text)).diagnostics[0]?.hint).not.toContain('leave out');
+  });
+
+  test('says that no line can lead to an execution outside the model', async () => {
+    const stdin = `${TWO_INPUTS}~ 110 p1@1 p2@1\n~ 111 p1@1 p2@1\n`;
+    const { stderr } = await sameview('check - --next', { stdin });
+    expect(stderr).toContain('the execution on line 4 does not exist in this model');
+  });
+
+  test('says that ≈ leaves a sketch, and gives way to the next line', async () => {
+    const text = `${TWO_INPUTS}~ β_1^1\n~ β_0^1\n~ β_1^1\n~ β_2^1\n~ α^2\n`;
+    expect((await check(text)).diagnostics[0]?.hint).toMatch(/≈ instead of ~.*only a sketch/);
+    const { diagnostics, next } = await check(text, { next: true });
+    expect(diagnostics[0]?.fix).toBeUndefined();
+    expect(next?.fix).toBeDefined();
+  });
+
+  test('says what to add above a start with a crash', async () => {
+    const stdin = 'n=3 f=1\n000 p0@1\n~ 100 p0@1\n';
+    const { stderr } = await sameview('check - --next', { stdin });
+    expect(stderr).toContain('starts without failures, so add 000 above line 2');
   });
 });
 
