@@ -66,7 +66,25 @@ export function answerRow(
     witnessLists(source, executions, inText)
       .flatMap((it, i) => (fitsBox(answers[i]!) ? [] : `(${i + 1}) ${it}.`))
       .join(' ');
-  return { picture: sheetTable(model, filled), key: [footnotes], solution: executions };
+  const hasTwoDrawings = executions.some((it, i) => drawn.includes(i) && canMoveCrash(model, it));
+  const key = hasTwoDrawings ? [footnotes, texts.paper.sameCrash] : [footnotes];
+  return { picture: sheetTable(model, filled), key, solution: executions };
+}
+
+/**
+ * Whether a crash falls between two rounds, so that it can be drawn in either: it reaches all
+ * running processes in the earlier round, or none in the later one.
+ */
+function canMoveCrash({ rounds }: PaperSource['model'], execution: Execution): boolean {
+  return execution.crashes.some(({ process, round, reaches }) => {
+    const running = [...execution.inputs.keys()].filter(
+      (p) => p !== process && crashRound(execution, p) > round,
+    );
+    const reached = running.filter((p) => reaches.includes(p));
+    return (
+      (round > 1 && reached.length === 0) || (round < rounds && reached.length === running.length)
+    );
+  });
 }
 
 /** All witnesses of each link. */

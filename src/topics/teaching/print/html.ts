@@ -4,6 +4,7 @@ import { escapeXml } from '../../../support/text/escape.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
+import { themeOf } from './sheet-figure.js';
 import type { SheetPart } from './sheet-parts.js';
 import { frameOf, type SheetStyle } from './sheet-text.js';
 
@@ -67,7 +68,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   const pages = pagesOf(sheet, style).flatMap((page, i, { length }) => [
     '<div class="page">',
     ...(i === 0 ? header : filled.slice(0, isOnEachPage ? 1 : 0)),
-    ...page.map(sectionText),
+    ...page.map((section) => sectionText(section, style)),
     `<footer class="row"><i>${isOnEachPage || i === length - 1 ? foot : ''}</i>`,
     `<span>${sheet.texts.head.page(i + 1, length)}</span></footer></div>`,
   ]);
@@ -75,13 +76,13 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
 }
 
 /** Formats an exercise, or a section of a long one. It ends with `room` blank lines to write on. */
-function sectionText(section: PrintedSection): string {
+function sectionText(section: PrintedSection, style: SheetStyle): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
     '<section>',
     heading && `<div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
     paragraph(task),
-    ...(figure ? [svg(figure.figure, { scale: figure.scale })] : []),
+    ...(figure ? [svg(figure.figure, { scale: figure.scale, theme: themeOf(style) })] : []),
     ...(table.length === 0 ? [] : [tableText(table)]),
     ...lines.map((line) => `<p class="line"><span>${inline(line)}</span></p>`),
     words.length > 0 ? `<p>${words.map(inline).join('<br>')}</p>` : '',
@@ -104,11 +105,16 @@ function label(text: string): string {
   return labelParts(text)
     .map((part) => {
       if (part.kind === 'plain') return escapeXml(part.text);
-      const below = part.below && `<sub>${escapeXml(part.below)}</sub>`;
+      const below = part.below && `<sub>${subscript(part.below)}</sub>`;
       const above = part.above && `<sup>${escapeXml(part.above)}</sup>`;
       return `<i>${escapeXml(part.base)}</i>${below}${above}`;
     })
     .join('');
+}
+
+/** Formats a subscript. The witness below a ∼ is a process, which has a subscript of its own. */
+function subscript(text: string): string {
+  return /^p\d+$/.test(text) ? label(text) : escapeXml(text);
 }
 
 export function tableText([header = [], ...rows]: SheetPart['table']): string {

@@ -3,6 +3,7 @@ import { tikz, UNIT } from '../../../draw/render/tikz.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
+import { themeOf } from './sheet-figure.js';
 import type { SheetPart } from './sheet-parts.js';
 import { frameOf, type SheetStyle } from './sheet-text.js';
 
@@ -37,7 +38,9 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
     ([name, value]) =>
       `${tex(name)}: ${value === undefined ? '\\hrulefill\\null' : `\\textbf{${tex(value)}}`}`,
   );
-  const pages = pagesOf(sheet, style).map((page) => page.map(sectionText).join('\n'));
+  const pages = pagesOf(sheet, style).map((page) =>
+    page.map((section) => sectionText(section, style)).join('\n'),
+  );
   const footer = `${isOnEachPage ? '\\vfill' : '\\medskip'}\\emph{${tex(foot)}}`;
   const pageBreak = isOnEachPage ? `${footer}\\newpage\n${filled[0] ?? ''}\\par` : '\\newpage';
   return [
@@ -55,14 +58,16 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
  * Puts a section in a box, so that it is never split across pages. It ends with `room` blank lines
  * to write on.
  */
-function sectionText(section: PrintedSection): string {
+function sectionText(section: PrintedSection, style: SheetStyle): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
     heading ? '\\par\\bigskip' : '\\par\\smallskip',
     '\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}\\raggedright',
     heading && `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin)}}}`,
     ...paragraph(task),
-    ...(figure ? [centred(tikz(figure.figure, { scale: figure.scale }))] : []),
+    ...(figure
+      ? [centred(tikz(figure.figure, { scale: figure.scale, theme: themeOf(style) }))]
+      : []),
     ...(table.length === 0 ? [] : [centred(tableText(table))]),
     ...lines.map((line) => `\\answerline{${inline(line)} }`),
     ...(words.length === 0 ? [] : [`${words.map(inline).join('\\newline\n')}\n`]),

@@ -3,10 +3,12 @@ import { layOutPicture, type SheetOptions } from '../../../draw/layout/lay-out-p
 import { METRICS } from '../../../draw/layout/metrics.js';
 import type { Picture } from '../../../draw/model/picture.js';
 import { svg } from '../../../draw/render/svg.js';
+import type { PictureTheme } from '../../../draw/render/svg-style.js';
 import { tableFigure } from '../../../draw/table/table-figure.js';
 import type { SheetPicture } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 import { alternativeText } from './alternative-text.js';
+import type { SheetStyle } from './sheet-text.js';
 
 /** The width of a worksheet's figures in pixels at 96 dpi. It fits both A4 and letter paper. */
 export const TEXT_WIDTH = 650;
@@ -57,10 +59,15 @@ export function sheetFigure(
   return { figure: natural.figure, scale: natural.scale * scale };
 }
 
+/** A sheet that is answered on paper gets printed and copied, so its figures have only greys. */
+export function themeOf({ answers }: SheetStyle): PictureTheme {
+  return answers === 'paper' ? 'mono' : 'light';
+}
+
 /** A picture as SVG for a format without pages. */
-export function unpagedSvg(picture: SheetPicture, texts: SheetTexts): string {
+export function unpagedSvg(picture: SheetPicture, texts: SheetTexts, theme?: PictureTheme): string {
   const { figure, scale } = sheetFigure(picture, texts, 1);
-  return svg(figure, { scale: MAX_SCALE * scale });
+  return svg(figure, { scale: MAX_SCALE * scale, theme });
 }
 
 /** The scale at which the diagrams fill the text width, after wrapping them at `width`. */

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
@@ -42,3 +42,15 @@ refuses('worksheet', '', [
   ['--exercises homework', 'Unknown exercise homework'],
   ['--process-names p,,q', 'It must be a list such as "λ,q,r"'],
 ]);
+
+test.each([
+  ['html', false],
+  ['md', true],
+])('with a roster, the note on --paper depends on the format %s', async (extension, isIgnored) => {
+  const roster = join(folder, 'class.csv');
+  writeFileSync(roster, 'name\nAda\nAlan\n');
+  const line = 'worksheet --seed 7 --exercises witness --paper letter'.split(' ');
+  const output = join(folder, `exam.${extension}`);
+  const { stderr } = await sameview([...line, '--roster', roster, '-o', output]);
+  expect(stderr.includes('--paper has no effect')).toBe(isIgnored);
+});

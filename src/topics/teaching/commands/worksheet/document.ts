@@ -6,7 +6,7 @@ import { html } from '../../print/html.js';
 import { latex } from '../../print/latex.js';
 import { fenced, markdown } from '../../print/markdown.js';
 import { moodle } from '../../print/moodle.js';
-import { unpagedSvg } from '../../print/sheet-figure.js';
+import { themeOf, unpagedSvg } from '../../print/sheet-figure.js';
 import { type SheetStyle, wholeForm } from '../../print/sheet-text.js';
 import type { Worksheet } from '../../worksheet.js';
 
@@ -59,7 +59,7 @@ function markdownFiles(
       if (output === '-') return fenced(render(picture, { format: 'text', legend }));
       const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
       const file = `${basename(output, extname(output))}-${number}.svg`;
-      pictures.set(join(dirname(output), file), unpagedSvg(picture, sheet.texts));
+      pictures.set(join(dirname(output), file), unpagedSvg(picture, sheet.texts, themeOf(style)));
       return `![exercise ${exercise}](${encodeURI(file)})`;
     }),
   );
