@@ -57,7 +57,8 @@ describe('check', () => {
         '  Open goals:\n' +
         "    change p0's input\n" +
         '    └ silence p0 from round 1 on, or the others would see its input change\n' +
-        "      └ next: remove p0's round-1 message to p2, which is safe because p2 has no round left to tell anyone\n",
+        "      └ next: remove p0's round-1 message to p2, " +
+        'which is safe because p2 has no round left to tell anyone\n',
     ]);
   });
 

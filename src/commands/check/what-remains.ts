@@ -119,8 +119,9 @@ async function adviceOnStart(checked: CheckedChain): Promise<string | undefined>
   if (!start || start.execution.crashes.length === 0 || new Set(start.execution.inputs).size > 1) {
     return undefined;
   }
+  const inputs = start.execution.inputs.join('');
   return (
-    `it only continues a chain that starts without failures, so add ${start.execution.inputs.join('')} ` +
+    `it only continues a chain that starts without failures, so add ${inputs} ` +
     `above line ${start.at.line}, and put ~ before the execution on that line`
   );
 }
