@@ -32,8 +32,6 @@ export interface Metrics {
   readonly cross: number;
   /** The factor by which rows grow if some message is in transit for many columns. */
   readonly flat: number;
-  /** Whether lost messages end with their round, where no arrowhead may then be in the way. */
-  readonly barsAtEnd?: boolean;
   /** Whether to draw the frame of a cell, outside a table. */
   readonly hasFrame?: boolean;
   /** The space to the right of the lines. */

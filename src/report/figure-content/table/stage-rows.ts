@@ -37,21 +37,20 @@ export function* stageRows(
   const options = isPlain && !hides(requested, 'steps') ? withAllMessages(requested) : requested;
   const columns = columnsOf(excerpt);
 
-  const rowOf = (span: RowSpan | TurnSpan, i: number, spans: readonly RowSpan[]): TableRow => {
+  const rowOf = (span: RowSpan | TurnSpan): TableRow => {
     const row: PlannedRow = { role: 'stage', steps: rowSteps(steps, span), columns };
     if ('sender' in span) {
       return tableRow({ ...row, ...turnLabel(span, row.steps, excerpt, options) }, model, options);
     }
-    const [above, below] = [spans[i - 1], spans[i + 1]].map((it) => it && rowSteps(steps, it));
-    return tableRow({ ...row, above, below }, model, options);
+    return tableRow(row, model, options);
   };
 
   const isOneRow = isPlain || isShort(model, steps.length);
   const fixedSpans = isOneRow ? [{ start: 0, end: steps.length - 1 }] : turnSpans(excerpt);
   const spans = fixedSpans ?? filledSpans(excerpt, usualCapacity(model.rounds));
   const rows: TableRow[] = [];
-  for (const [i, span] of spans.entries()) {
-    rows.push(rowOf(span, i, spans));
+  for (const span of spans) {
+    rows.push(rowOf(span));
     yield span.end;
   }
   if (fixedSpans) {

@@ -55,20 +55,7 @@ export function visibleSteps(
   );
   const chosen = drawnSenders(cells, sharedSenders(row, model, options));
 
-  // The first and the last execution are also in the neighbouring rows, and must look the same.
-  const neighbour = (planned: readonly PlannedStep[] = []): readonly VisibleStep[] =>
-    planned.length === 0 ? [] : visibleSteps({ role: row.role, steps: planned }, model, options);
-  const above = neighbour(row.above).at(-1)?.senders.all ?? [];
-  const below = neighbour(row.below).at(0)?.senders.all ?? [];
-
-  return steps.map((step, i) => {
-    const senders = new BroadcastSet([
-      ...itemAt(chosen, i).all,
-      ...(i === 0 ? above : []),
-      ...(i === steps.length - 1 ? below : []),
-    ]);
-    return { ...step, senders };
-  });
+  return steps.map((step, i) => ({ ...step, senders: itemAt(chosen, i) }));
 }
 
 function differenceBetween(

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Figure } from '../../../../src/draw/layout/figure.js';
+import { Geometry } from '../../../../src/draw/layout/geometry.js';
+import { METRICS } from '../../../../src/draw/layout/metrics.js';
 import type { Arrow, Diagram } from '../../../../src/draw/model/diagram.js';
 import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/chain-table.js';
 import { proofFigure, tableFigure } from '../../../../src/draw/table/table-figure.js';
@@ -194,6 +196,37 @@ slowLaw([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: d
   },
 );
 
+law([subjects, fc.integer({ min: 400, max: 900 })], { numRuns: draws(300) })(
+  'a lost message ends where it would have arrived, unless an arrowhead is there, and along no other',
+  ({ chain, arrangement }, width) => {
+    const { rows } = runToEnd(chainFigure(chain, arrangement, {}));
+    for (const { diagram } of rows.flatMap((row) => row.cells)) {
+      const geometry = new Geometry(diagram, { ...METRICS.compact, roundMin: width / 10 });
+      const heads = diagram.arrows
+        .filter((arrow) => arrow.fate === 'received' && !arrow.hidden)
+        .map((arrow) => geometry.point(arrow.to));
+      for (const lost of diagram.arrows.filter((arrow) => arrow.fate === 'lost')) {
+        const end = geometry.point(lost.to);
+        const isTaken = heads.some(({ x, y }) => x === end.x && y === end.y);
+        expect(isTaken || geometry.tip(lost).x === end.x).toBe(true);
+
+        // Extended to the end of the round, the lines of one sender are well apart.
+        const from = geometry.point(lost.from);
+        const aimOf = (arrow: Arrow) => {
+          const tip = geometry.tip(arrow);
+          return ((tip.y - from.y) * (end.x - from.x)) / (tip.x - from.x) / geometry.rowHeight;
+        };
+        const siblings = diagram.arrows.filter(
+          (it) => it !== lost && it.from.row === lost.from.row && it.to.column === lost.to.column,
+        );
+        for (const sibling of siblings.filter((it) => !it.hidden)) {
+          expect(Math.abs(aimOf(sibling) - aimOf(lost))).toBeGreaterThan(0.4);
+        }
+      }
+    }
+  },
+);
+
 /** The messages that a sentence names, read from its words alone. */
 function namedIn(words = '') {
   const to = String.raw`(?<to>(?:p\d(?:, | and |–)?)+)`;
@@ -284,21 +317,25 @@ slowLaw(
   },
 );
 
-slowLaw([chains], { numRuns: draws(1000) })(
-  'an execution with failures looks the same in both of its rows, apart from its marks',
-  (chain) => {
-    const table = tableOf(chain);
-    const rows = table.rowsWithin?.(3) ?? [];
-    for (const [i, { cells }] of rows.slice(1).entries()) {
-      const above = rows[i]!.cells.at(-1)!;
-      expect([cells[0]!.name, drawnIn(cells[0]!)]).toEqual([
-        above.name,
-        expect.arrayContaining(drawnIn(above, (it) => !it.tells)),
-      ]);
-      expect(drawnIn(above)).toEqual(expect.arrayContaining(drawnIn(cells[0]!)));
+slowTest('the execution that two rows share brings no arrows from one row into the other', () => {
+  const { all } = proofOf({ n: 4, f: 2, rounds: 2 });
+  const steps = all.steps.slice(0, 9);
+  const executions = new Map(steps.map((it) => [formatExecution(it.execution), it.execution]));
+  const { rows } = tableOf({ ...all, steps });
+  expect(rows.length).toBeGreaterThan(1);
+  for (const { cells } of rows) {
+    for (const [i, after] of cells.slice(1).entries()) {
+      const pair = [cells[i]!, after];
+      const isUnchanged = ({ from, to }: Arrow) =>
+        pair.every(({ notation }) => {
+          const execution = executions.get(notation)!;
+          const round = to.column + 1;
+          return isUp(execution, to.row, round) && isDelivered(execution, from.row, to.row, round);
+        });
+      expect(drawnIn(after, isUnchanged)).toEqual(drawnIn(cells[i]!, isUnchanged));
     }
-  },
-);
+  }
+});
 
 slowLaw([chains], { numRuns: draws(500) })(
   'without marks, any chain looks like a valid one',
@@ -478,9 +515,7 @@ law(
       );
       const planned: PlannedRow = {
         role,
-        above: all.slice(0, start + 1),
         steps: all.slice(start, start + 3),
-        below: all.slice(start + 2),
         senders: secret,
       };
       return shownIn(tableRow(planned, model, { blankIndices: new Set([BigInt(blank)]) }));
