@@ -16,7 +16,7 @@ interface WrittenExecution {
 }
 
 /** Executions that valid links connect, in any order and direction. */
-type Stretch = readonly WrittenExecution[];
+export type Stretch = readonly WrittenExecution[];
 
 function linkedExecutions(steps: readonly AnswerStep[], model: Model): readonly WrittenExecution[] {
   const written = new Map<string, WrittenExecution>();

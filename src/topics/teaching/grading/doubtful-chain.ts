@@ -1,12 +1,13 @@
 import { type Definitions, isTextbookName } from '../../../model/notation/definitions.js';
 import { parseTyped } from '../../../model/notation/parse.js';
 import { ELLIPSIS } from '../../../model/notation/signs.js';
-import { mayLackLink } from '../../../proof/check/checked-chain.js';
+import { mayLackLink, type RejectedChain } from '../../../proof/check/checked-chain.js';
 import { codeOf, type FaultyChain, positionOf } from '../../../proof/faults/faults.js';
 import { plainNotation } from '../../../proof/read/markup.js';
 import { ONLY_ELLIPSIS } from '../../../proof/read/parse-line.js';
 import { termsOf } from '../../../proof/read/terms.js';
 import type { ReadingGuess } from '../../../support/input/reading.js';
+import { visible } from '../../../support/text/escape.js';
 
 /* Answers whose verdict a person should confirm. */
 
@@ -16,6 +17,24 @@ export function mayFailByGuess({ faults }: FaultyChain, guesses: readonly Readin
     const line = positionOf(fault)?.line ?? 0;
     return guesses.some((it) => mayLackLink({ code: codeOf(fault) }) || it.touches(line));
   });
+}
+
+/**
+ * Describes a checked edit that completes a chain with variables, if the search for a fix finds
+ * one. It gives away the answer, so it is only for the instructor.
+ */
+export async function completingEdit(checked: RejectedChain): Promise<string | undefined> {
+  if (!checked.statements?.isOneChain) {
+    return undefined;
+  }
+  const { findFix } = await import('../../../proof/fix/find-fix.js');
+  const tried = await findFix(checked, checked.faulty.faults[0]);
+  if (!tried?.completesProof) {
+    return undefined;
+  }
+  const edits = tried.fix.lines.map(({ line, text }) => `line ${line}: ${visible(text.trim())}`);
+  const removals = (tried.fix.removed ?? []).map(({ line }) => `remove line ${line}`);
+  return (edits.length > 0 ? edits : removals).join('; ');
 }
 
 /**

@@ -3,13 +3,13 @@ import type { Model } from '../../../kernel/model/model.js';
 import { formatExecution, formatNamed } from '../../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
-import { gapsOf, stretchesOf, totalSteps } from './answer-gaps.js';
+import { gapsOf, type Stretch, stretchesOf, totalSteps } from './answer-gaps.js';
 import type { AnswerStep } from './answer-steps.js';
 import type { ChainTask } from './assignment.js';
 import { fairnessTest } from './fair-scores.js';
 import type { Marking } from './grade.js';
 import { stepsPerInput } from './step-distance.js';
-import { taskEnds } from './task-ends.js';
+import { type TaskEnds, taskEnds } from './task-ends.js';
 
 type ChainCredit = Partial<
   Pick<Marking, 'status' | 'share' | 'proposedShare' | 'gaps' | 'tally' | 'review'>
@@ -20,6 +20,9 @@ const MAX_FAULTS = 4;
 
 /** The least that a proof with one slip should earn. */
 const FAIR_FOR_A_SLIP = 0.7;
+
+/** Links that are connected to neither end may earn this share of the points without a review. */
+const MAX_UNCONNECTED_SHARE = 0.15;
 
 const NOT_MEASURABLE = {
   title: 'the chain is wrong, but sameview cannot measure how far it gets',
@@ -35,18 +38,20 @@ const MAY_LACK_SIGN = {
  * What a wrong chain earns. The lines of a worksheet's form are counted. If the student has chosen
  * the length, the credit depends on the steps that are still missing.
  * @param first the number of the first process in the answer
+ * @param completingEdit describes an edit that completes an answer with variables
  */
 export function partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
   { requirements, formLinks }: ChainTask,
   first: number,
+  completingEdit?: string,
 ): ChainCredit {
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
   if (steps.some((it) => it.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
-  return creditForSteps(steps, model, requirements, first);
+  return creditForSteps(steps, model, requirements, first, completingEdit);
 }
 
 /** Deducts the share of the task's steps that the valid links leave out, and at least one step. */
@@ -55,9 +60,12 @@ function creditForSteps(
   model: Model,
   requirements: ChainRequirements,
   first: number,
+  completingEdit: string | undefined,
 ): ChainCredit {
+  // A typo in a line with variables breaks a link in each of its instances.
+  const oneTypo = completingEdit && `one edit completes the proof (${completingEdit})`;
   const stretches = stretchesOf(steps, model);
-  if (stretches.length === 0) return { share: 0 };
+  if (stretches.length === 0) return oneTypo ? openWithProposal(oneTypo, 0) : { share: 0 };
   const task = taskEnds(requirements, model);
   const answerGaps = task && task.steps > 0 && gapsOf(stretches, task);
   if (!task || !answerGaps) return { status: 'open', review: NOT_MEASURABLE };
@@ -70,13 +78,8 @@ function creditForSteps(
     to: to && formatNamed(to, { first }),
     steps: size,
   }));
-  const proposal = (title: string): ChainCredit => {
-    const review = {
-      title,
-      action: 'check the proposed points, and enter yours in the grade table',
-    };
-    return { status: 'open', proposedShare: share, gaps, review };
-  };
+  const proposal = (title: string): ChainCredit => ({ ...openWithProposal(title, share), gaps });
+  if (oneTypo) return proposal(oneTypo);
   const invalid = steps.slice(1).filter((it) => !it.isLinked && !it.startsPiece).length;
   if (Math.max(invalid, stretches.length - 1) > MAX_FAULTS)
     return proposal(`the chain has more than ${MAX_FAULTS} invalid links or breaks`);
@@ -86,9 +89,38 @@ function creditForSteps(
   );
   if (hasBothEnds && missing <= stepsPerInput(model.n) && covered < FAIR_FOR_A_SLIP)
     return proposal('the chain may be a short proof with one slip');
-  return fairnessTest(requirements, model, task)(missing)
-    ? { share, gaps }
-    : proposal('in this task, the missing steps may not reflect the missing work');
+  if (!fairnessTest(requirements, model, task)(missing))
+    return proposal('in this task, the missing steps may not reflect the missing work');
+  if (!hasBothEnds && restsOnUnconnectedLinks(share, stretches, task))
+    return proposal('most of the points come from links that are connected to neither end');
+  return { share, gaps };
+}
+
+function openWithProposal(title: string, proposedShare: number): ChainCredit {
+  const action = 'check the proposed points, and enter yours in the grade table';
+  return { status: 'open', proposedShare, review: { title, action } };
+}
+
+/**
+ * Whether an answer would lose most of its share without the stretches that reach neither end.
+ * A single link can skip many steps, so a few scattered ones may earn more than a long chain.
+ */
+function restsOnUnconnectedLinks(
+  share: number,
+  stretches: readonly Stretch[],
+  task: TaskEnds,
+): boolean {
+  const connected = stretches.filter((stretch) =>
+    stretch.some(({ execution }) => task.start.has(execution) || task.end.has(execution)),
+  );
+  // One such stretch is ordinary work, such as half of a proof with a slip in its first link.
+  if (stretches.length - connected.length < 2) return false;
+
+  const gaps = gapsOf(connected, task);
+  const missing = gaps ? totalSteps(gaps) : task.steps;
+  const unconnectedShare = share - (task.steps - missing) / task.steps;
+  // The margin keeps a rounding error from deciding a tie.
+  return unconnectedShare > Math.max(share / 2, MAX_UNCONNECTED_SHARE) + 1e-9;
 }
 
 /** Counts the valid links that reach a new execution between the required ends. */
