@@ -8,8 +8,12 @@ import type { Worksheet } from '../../src/topics/teaching/worksheet.js';
 /**
  * Finds giveaways by comparing the lines of the printed form and solution, for a model with one
  * round and one crash. Executions that the form does not have are read off the figure.
+ * @param countsEnds whether showing both ends of `continue` gives its answer away
  */
-export function printedGiveaways(sheet: Worksheet): readonly Giveaway[] {
+export function printedGiveaways(
+  sheet: Worksheet,
+  { countsEnds = true } = {},
+): readonly Giveaway[] {
   const forms = executionsInForms(sheet, false);
   const solutions = executionsInForms(sheet, true);
   const shown = sheet.names.map((name, i) => {
@@ -29,7 +33,11 @@ export function printedGiveaways(sheet: Worksheet): readonly Giveaway[] {
     shown.flatMap((_, j) => {
       const isLeak = (line: string, at: number) =>
         asksFor(j, line) || (at > 0 && asksAbout(j, lines[at - 1]!, line));
-      return i !== j && lines.some(isLeak) ? [{ shownIn: i + 1, askedIn: j + 1 }] : [];
+      const showsEnds =
+        countsEnds && sheet.names[j] === 'continue' && forms[j]!.every((it) => lines.includes(it));
+      return i !== j && (showsEnds || lines.some(isLeak))
+        ? [{ shownIn: i + 1, askedIn: j + 1 }]
+        : [];
     }),
   );
 }

@@ -47,6 +47,9 @@ slowTest.each([
   [3, ''],
   [3, ' --partial'],
   [2, ' --edition 3'],
+  [4, ''],
+  [4, ' --edition 3'],
+  [2, ' --edition 4'],
 ])(
   'a perfect answer to edition %i loses no points when graded with "%s"',
   async (edition, option) => {
@@ -57,7 +60,11 @@ slowTest.each([
       const { points, stdout } = await graded(files, `grade ${seed} in${option}`);
       const others = points['ada']!.filter((it) => it !== 1);
       expect(others).toEqual(others.map(() => null));
-      expect(stdout.includes(`fits edition ${edition}`)).toBe(others.length > 0);
+      // If edition 4 has the same exercises as edition 3, the earlier one is named.
+      const inThird = await graded({}, line.replace(/--edition \d/, '--edition 3'));
+      const isLikeThird =
+        inThird.stdout.replace(/#.*/g, '') === files['in/ada/answers.txt'].replace(/#.*/g, '');
+      expect(stdout.includes(`fits edition ${isLikeThird ? 3 : edition}`)).toBe(others.length > 0);
       open += others.length;
     }
     expect(open).toBeGreaterThan(0);

@@ -9,14 +9,16 @@ import {
   sameEnds,
   witnessQuestion,
 } from './chain-steps.js';
+import { changingWitnesses } from './changing-witnesses.js';
 import { answerRow } from './paper-answers.js';
 import { questionSteps } from './step-tables.js';
 
 /** Shows consecutive executions of the chain, and asks for the witness of each link. */
 export const fillInWitness: MakeExercise = (source) => {
-  const { model, difficulty, texts } = source;
+  const { model, difficulty, texts, edition = 0 } = source;
   const links = sizeFor(difficulty, [2, 3, 5]);
-  const steps = renameSteps(randomSegment(source, links));
+  const pickSteps = edition < 4 ? randomSegment : changingWitnesses;
+  const steps = renameSteps(pickSteps(source, links));
   const solution = chainFile(source, steps);
   const { title, task, link } = texts.witness;
   const questions = steps

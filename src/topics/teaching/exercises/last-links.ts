@@ -24,7 +24,7 @@ export const lastLinks: MakeExercise = (source) => {
   const minLinks = edition === 1 ? undefined : Number(links);
   return {
     given: executionsOf(ends),
-    exposure: exposureOf(model, { shown: ends, solution: steps }),
+    exposure: exposureOf(model, { shown: ends, solution: steps, asksForAnyChain: true }),
     title: texts.continue.title(name),
     task: texts.continue.task(name, minLinks),
     picture: questionSteps(model, steps, { links: 'asked', blank: blanks }),

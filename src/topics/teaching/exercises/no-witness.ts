@@ -6,6 +6,7 @@ import { type MakeExercise, processChoices, sizeFor } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
 import { comparisons, executionsOf, renameSteps } from './chain-steps.js';
 import { findTriple } from './missing-execution.js';
+import { relayedChange } from './relayed-change.js';
 import { questionSteps } from './step-tables.js';
 import { sendersTo } from './view-exercise.js';
 
@@ -13,13 +14,22 @@ import { sendersTo } from './view-exercise.js';
  * Shows two executions that every correct process can distinguish, and asks why there is no
  * witness.
  */
-export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
+export const noWitnessExercise: MakeExercise = (source) => {
+  const { chain, random, difficulty, texts, disguise } = source;
   const { model } = chain;
-  const [first, , last] = disguise(findTriple(chain, random));
+  const relayed = relayedChange(source, 1)?.invalidSteps;
+  const section = relayed ?? disguise(findTriple(chain, random));
+  const first = section[0];
+  const last = section.at(-1);
   const steps = renameSteps([first!, { ...last!, witness: undefined }]);
   const all = comparisons(model, first!.execution, last!.execution);
   const runs = steps.map((it) => unfold(it.execution, model.rounds));
-  const [correct, ...others] = all.filter((it) => !it.faulty);
+  // Even the shortest list of questions has the process that is only told of the change.
+  const isTold = (it: ProcessComparison): boolean => it.process === relayed?.at(-1)?.witness;
+  const [correct, ...others] = [
+    ...all.filter(isTold),
+    ...all.filter((it) => !it.faulty && !isTold(it)),
+  ];
   const questions = [...(correct ? [correct] : []), ...all.filter((it) => it.faulty), ...others]
     .slice(0, sizeFor(difficulty, [1, model.n - 1, model.n]))
     .sort((a, b) => a.process - b.process)

@@ -1,0 +1,124 @@
+import type { Execution } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { unfold } from '../../../model/events/unfold.js';
+import type { ExerciseSource, ExerciseSteps } from '../exercise.js';
+import { comparisons, longSegment, witnesses } from './chain-steps.js';
+import { sendersTo } from './view-exercise.js';
+
+/** Steps with one link that has no witness, although it seems to unless messages are followed. */
+export interface RelayedChange {
+  /** The invalid link names a process that notices the change only because another tells it. */
+  readonly invalidSteps: ExerciseSteps;
+  /** The same steps, with two executions that repair the link. */
+  readonly validSteps: ExerciseSteps;
+}
+
+/** About every seventh position of the textbook chain is suitable. */
+const MAX_TRIES = 200;
+
+/**
+ * Cuts `links` links from the chain, one of which skips the executions that keep a process from
+ * passing a change on. Returns undefined before edition 4, with a single round, and if the chain
+ * has no such section.
+ */
+export function relayedChange(source: ExerciseSource, links: number): RelayedChange | undefined {
+  const { model, random, edition = 0 } = source;
+  if (edition < 4 || model.rounds < 2) {
+    return undefined;
+  }
+
+  const linksBefore = random.below(links);
+  const linksAfter = links - 1 - linksBefore;
+  for (let i = 0; i < MAX_TRIES; i++) {
+    // Silencing a process and restoring it takes fewer than 2n links.
+    const segment = longSegment(source, links + 2 * model.n);
+    const before = segment.slice(0, linksBefore + 1);
+    const start = segment[linksBefore];
+    for (const [at, end] of segment.slice(0, segment.length - linksAfter).entries()) {
+      if (start === undefined || at <= linksBefore) {
+        continue;
+      }
+      const listener = toldProcess(model, start.execution, end.execution);
+      const detour =
+        listener === undefined
+          ? undefined
+          : detourFor(model, listener, start.execution, end.execution);
+      if (detour !== undefined) {
+        const after = [
+          { ...end, witness: listener },
+          ...segment.slice(at + 1, at + 1 + linksAfter),
+        ];
+        const repair = detour.map((step) => ({ ...start, ...step }));
+        return {
+          invalidSteps: [...before, ...after],
+          validSteps: [...before, ...repair, ...after],
+        };
+      }
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Returns a correct process that hears from the same processes in both executions, and learns of a
+ * difference only after round 1. Returns undefined if there is none, or if the two are similar.
+ */
+function toldProcess(model: Model, first: Execution, second: Execution): number | undefined {
+  const all = comparisons(model, first, second);
+  if (all.some((it) => it.witness)) {
+    return undefined;
+  }
+
+  const rounds = Array.from({ length: model.rounds }, (_, i) => i + 1);
+  const heardBy = (process: number, execution: Execution): string => {
+    const run = unfold(execution, model.rounds);
+    return rounds.map((round) => sendersTo(run, process, round)).join(';');
+  };
+  return all.find(
+    ({ process, faulty, difference }) =>
+      !faulty &&
+      difference !== undefined &&
+      difference.round > 1 &&
+      heardBy(process, first) === heardBy(process, second),
+  )?.process;
+}
+
+/**
+ * Returns two executions between `first` and `second`, in which the process that tells `listener`
+ * crashes in the last round and reaches nobody else. The listener does not notice the crash, and
+ * another process then does not notice the change.
+ */
+function detourFor(
+  model: Model,
+  listener: number,
+  first: Execution,
+  second: Execution,
+): readonly { readonly execution: Execution; readonly witness: number }[] | undefined {
+  const cause = comparisons(model, first, second)[listener]?.difference?.cause;
+  if (cause?.kind !== 'told') {
+    return undefined;
+  }
+
+  const crash = { process: cause.sender, round: model.rounds, reaches: [listener] };
+  const withCrash = (execution: Execution): Execution => ({
+    ...execution,
+    crashes: [...execution.crashes.filter((it) => it.process !== crash.process), crash],
+  });
+  const left = withCrash(first);
+  const right = withCrash(second);
+  if (Math.max(left.crashes.length, right.crashes.length) > model.f) {
+    return undefined;
+  }
+
+  const [witness] = witnesses(model, left, right);
+  const isCrashUnnoticed =
+    witnesses(model, first, left).includes(listener) &&
+    witnesses(model, right, second).includes(listener);
+  if (witness === undefined || !isCrashUnnoticed) {
+    return undefined;
+  }
+  return [
+    { execution: left, witness: listener },
+    { execution: right, witness },
+  ];
+}
