@@ -64,7 +64,9 @@ slowTest.each([
       const inThird = await graded({}, line.replace(/--edition \d/, '--edition 3'));
       const isLikeThird =
         inThird.stdout.replace(/#.*/g, '') === files['in/ada/answers.txt'].replace(/#.*/g, '');
-      expect(stdout.includes(`fits edition ${isLikeThird ? 3 : edition}`)).toBe(others.length > 0);
+      expect(stdout.includes(`fits edition ${isLikeThird ? Math.min(3, edition) : edition}`)).toBe(
+        others.length > 0,
+      );
       open += others.length;
     }
     expect(open).toBeGreaterThan(0);
