@@ -55,16 +55,47 @@ async function layoutOf(line: string) {
 test.each(['-n 4 -f 1 --strip 0..7', '-n 3 -f 1', '-n 4 -f 2 --strip 2..7'])(
   '%s has the size of its solution with blank witnesses',
   async (line) => {
-    expect((await layoutOf(`${line} --blank-witnesses`)).size).toBe((await layoutOf(line)).size);
+    const question = `${line} --blank-witnesses`;
+    expect((await layoutOf(question)).size).toBe((await layoutOf(`${question} --solution`)).size);
   },
 );
 
 test.each(['alpha_j^1 -n 4', '-n 4 -f 2 --strip 0..7'])(
-  'a blank execution does not change the size of %s',
+  '%s has the size of its solution with a blank execution',
   async (line) => {
-    expect((await layoutOf(`${line} --blank-executions 1`)).size).toBe((await layoutOf(line)).size);
+    const question = `${line} --blank-executions 1`;
+    expect((await layoutOf(question)).size).toBe((await layoutOf(`${question} --solution`)).size);
   },
 );
+
+const ASSIGNMENT = '-n 4 -f 1 --strip 0..7 --blank-executions 2,5 --blank-witnesses';
+
+test('an assignment has room for a pen, and takes at most half a page', async () => {
+  const { stdout } = await sameview(`draw ${ASSIGNMENT} --format svg --width 345pt`);
+  const millimetres = (pixels: string | undefined) => (Number(pixels) * 25.4) / 96;
+  const blanks = [...stdout.matchAll(/"sv decide"[^>]* width="(\S+)" height="(\S+)"/g)];
+
+  expect(blanks).toHaveLength(2);
+  for (const [, width, height] of blanks) {
+    expect(millimetres(width)).toBeGreaterThanOrEqual(24);
+    expect(millimetres(height)).toBeGreaterThanOrEqual(27);
+  }
+  expect(millimetres(/viewBox="0 0 \S+ (\S+)"/.exec(stdout)?.[1])).toBeLessThan(297 / 2);
+});
+
+test('a solution names every witness, and in text it is the figure without blanks', async () => {
+  const { svg } = await layoutOf(`${ASSIGNMENT} --solution`);
+  expect(svg).toContain('box says p1, p2, p3');
+  expect(svg).not.toContain('left blank');
+  expect(await drawn(`${ASSIGNMENT} --solution`)).toBe(await drawn('-n 4 -f 1 --strip 0..7'));
+});
+
+test('a note says how to get larger blanks, but only if the chain is too long for them', async () => {
+  const noteFor = async (strip: string) =>
+    (await sameview(`draw -n 4 -f 1 --strip ${strip} --blank-witnesses --format svg`)).stderr;
+  expect(await noteFor('0..16')).toContain('at most 16 executions with --strip');
+  expect(await noteFor('0..15')).toBe('');
+});
 
 test('a blank execution loses a title that spells it out', async () => {
   const text = await drawn("000 '000 p0@1-p2' '000 p0@1' --blank-executions 1");
@@ -111,6 +142,7 @@ test('an invalid link has a frame, and the caption begins with it', async () => 
 test.each([
   ['alpha_j^i -n 4', 'replace i with a number'],
   ['alpha_j^1', 'requires -n'],
+  ['alpha_j^1 -n 4 --solution', 'requires --blank-executions or --blank-witnesses'],
   ['-n 4 -f 1 --strip alpha^2..alpha^1', 'ends before it starts'],
   [`${BY_HAND} --strip alpha^0..alpha^1`, 'the chain has no execution α^1'],
   ['alpha_j^1 -n 4 --blank-executions 4', 'the indices 0 to 3'],

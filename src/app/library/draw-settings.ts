@@ -27,6 +27,8 @@ export interface DrawSettings extends Omit<ModelSettings, 'values'> {
   /** The executions to leave empty: indices, names, or ranges such as `2..4`. */
   readonly blankExecutions?: string | readonly (number | string)[] | undefined;
   readonly blankWitnesses?: boolean | undefined;
+  /** Fills in the blank executions and witnesses. */
+  readonly solution?: boolean | undefined;
   readonly title?: string | undefined;
   readonly caption?: string | false | undefined;
   readonly legend?: boolean | undefined;

@@ -69,11 +69,14 @@ export interface TableRow {
   readonly cells: readonly TableCell[];
   /** Set if the layout must add no words of its own. */
   readonly isWordless?: boolean;
+  /** Set if students fill in the row with a pen. Its lines then repeat no cell. */
+  readonly isQuestion?: boolean;
 }
 
 /** An execution, and the step that leads to it from the previous cell. */
 export interface TableCell extends PictureCell {
   readonly notation: string;
+  readonly solution?: TableCell | undefined;
   /** The diagram with the marks of a wrong link that follows, for the line with that link. */
   readonly ahead?: PictureCell['diagram'] | undefined;
   /** The execution in words, for readers who cannot see it. Undefined if it is blank. */
@@ -102,6 +105,11 @@ export interface TableCell extends PictureCell {
 
 export function tableWords(solution: string, shown = solution): TableWords {
   return { solution, shown };
+}
+
+/** Whether a list of witnesses fits the box for a pen. A subscript takes little room. */
+export function fitsBox(answer: string): boolean {
+  return answer.replace(/\bp\d\b/g, 'p').length <= 8;
 }
 
 type TableProse = Pick<Table, 'kind' | 'lead' | 'notes' | 'definitions'>;

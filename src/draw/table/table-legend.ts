@@ -16,9 +16,13 @@ export function legendBlocks(
   const diagrams = cells.map((it) => it.diagram);
   // In a view, every message is either seen or not seen.
   const isView = diagrams.some((it) => it.arrows.some(({ emphasis }) => emphasis === 'lit'));
+  // The legend's empty circle would look like an input that is left blank.
+  const hasBlankInputs = rows.some((row) => row.isQuestion && row.cells.some((it) => it.isAnswer));
+  const omitsInput = hasBlankInputs && !diagrams.some((it) => it.shortenedValues);
   const words = {
     ...CHAIN_WORDS,
     ...(isView && { message: '' }),
+    ...(omitsInput && { input: '' }),
     ...(legend === true ? {} : legend),
   };
   const entries = legendOf(diagrams, words, signsBetween(cells));

@@ -1,3 +1,4 @@
+import { itemAt } from '../../support/collections/item-at.js';
 import { withoutChanges } from '../layout/slides.js';
 import {
   type ChainTable,
@@ -30,6 +31,9 @@ export interface WrappedRow extends TableRow {
 export function wrapRows(rows: readonly TableRow[], capacity: number): readonly WrappedRow[] {
   let above: readonly TableHeading[] = [];
   return rows.map((row, i) => {
+    if (row.isQuestion) {
+      return { ...row, lines: questionLines(row, capacity) };
+    }
     const parts = partsOf(row, capacity);
     const column = row.column + row.cells.length <= capacity ? row.column : 0;
     const isStage = row.role === 'stage';
@@ -64,6 +68,24 @@ export function columnCount(rows: readonly Pick<TableRow, 'column' | 'cells'>[])
 
 /** An execution that two lines share could otherwise be taken for two. */
 const REPEATED = { ...tableWords('end of the previous row'), isContradiction: false };
+
+const CONTINUED = { ...tableWords('continues below'), isContradiction: false };
+
+/** Wraps a question, in which no blank may appear twice. A line starts with the link to its cell. */
+function questionLines(row: TableRow, capacity: number): readonly TableLine[] {
+  const { role, cells, isWordless = false } = row;
+  const count = Math.ceil(cells.length / capacity);
+  const cut = (line: number): number => Math.ceil((line * cells.length) / count);
+
+  return Array.from({ length: count }, (_, line) => {
+    const end = cut(line + 1);
+    const part = cells.slice(cut(line), end);
+    const last = itemAt(part, -1);
+    const isContinued = cells[end]?.relation !== undefined && !isWordless;
+    const closing = isContinued ? { ...last, outcome: last.outcome ?? CONTINUED } : last;
+    return { role, column: 0, cells: part.with(-1, closing), headings: [], isWordless };
+  });
+}
 
 /** The cells of each line. A list without any links has no need to repeat a cell. */
 function partsOf({ cells }: TableRow, capacity: number): readonly (readonly TableCell[])[] {

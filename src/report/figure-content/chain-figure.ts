@@ -1,9 +1,10 @@
 import type { ChainTable } from '../../draw/table/chain-table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Work } from '../../support/work.js';
-import { asksSimilarity } from './hidden-parts.js';
+import { asksSimilarity, hasBlanks, hides, withoutBlanks } from './hidden-parts.js';
 import { chainTable } from './table/chain-table.js';
 import type { TableOptions } from './table/planned-row.js';
+import { MAX_QUESTION_EXECUTIONS, questionTable } from './table/question-table.js';
 import { executionTable, linkTable, similarityQuestion } from './table/small-tables.js';
 
 /** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
@@ -15,7 +16,20 @@ export function* chainFigure(
   arrangement: Arrangement,
   options: TableOptions,
 ): Work<ChainTable> {
+  if (arrangement === 'strip' && isQuestionForPen(excerpt, options)) {
+    return yield* questionTable(excerpt, options);
+  }
+  if (options.solution) {
+    return yield* chainFigure(excerpt, arrangement, withoutBlanks(options));
+  }
+
   if (asksSimilarity(excerpt, options)) return similarityQuestion(excerpt, options);
   if (arrangement === 'strip') return yield* chainTable(excerpt, options);
   return arrangement === 'link' ? linkTable(excerpt, options) : executionTable(excerpt, options);
+}
+
+function isQuestionForPen(excerpt: Excerpt, options: TableOptions): boolean {
+  const asksForParts = hasBlanks(options) && !hides(options, 'contents');
+  const isShort = excerpt.steps.length <= MAX_QUESTION_EXECUTIONS;
+  return asksForParts && isShort && !asksSimilarity(excerpt, options);
 }

@@ -16,6 +16,8 @@ export interface HidingOptions {
   /** Resolves the list for a figure of a proof, which selects the executions that it draws. */
   readonly chooseBlanks?: ((drawn: Excerpt) => ReadonlySet<bigint>) | undefined;
   readonly blankWitnesses?: boolean | undefined;
+  /** Fills in the blanks that the other options leave. */
+  readonly solution?: boolean | undefined;
   /** `false` removes the marks on what changes, so that students can look for a wrong link. */
   readonly marks?: boolean | undefined;
 }
@@ -73,13 +75,18 @@ export function asksSimilarity({ steps }: Excerpt, options: HidingOptions): bool
  * have no marks, because the size of a marked solution would reveal a wrong link.
  */
 export function withBlanksSolved<Options extends HidingOptions>(options: Options): Options {
+  return { ...withoutBlanks(options), marks: false };
+}
+
+/** Returns the options for the same figure with every execution and witness drawn. */
+export function withoutBlanks<Options extends HidingOptions>(options: Options): Options {
   return {
     ...options,
     blankExecutions: undefined,
     blankIndices: undefined,
     chooseBlanks: undefined,
     blankWitnesses: false,
-    marks: false,
+    solution: false,
   };
 }
 

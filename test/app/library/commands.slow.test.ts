@@ -132,7 +132,10 @@ const DRAW = {
   processNames: [['a', 'b', 'c', 'd']],
   blankExecutions: [[1]],
   ...Object.fromEntries(
-    ['levels', 'outline', 'ends', 'animate', 'blank', 'blankWitnesses'].map((it) => [it, [true]]),
+    ['levels', 'outline', 'ends', 'animate', 'blank', 'blankWitnesses', 'solution'].map((it) => [
+      it,
+      [true],
+    ]),
   ),
   ...Object.fromEntries(['legend', 'labels', 'marks', 'decisions'].map((it) => [it, [false]])),
 };

@@ -14,6 +14,7 @@ import { unfold } from '../../../src/model/events/unfold.js';
 import { chainAnimation } from '../../../src/report/figure-content/chain-animation.js';
 import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
 import { fitFigure } from '../../../src/report/figure-content/fit.js';
+import { chainTable } from '../../../src/report/figure-content/table/chain-table.js';
 import type { TableOptions } from '../../../src/report/figure-content/table/planned-row.js';
 import type { Excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { excerpt as excerptOf } from '../../../src/similarity/chain/excerpt.js';
@@ -174,7 +175,7 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, 
   numRuns: draws(200),
 })('blanks move nothing, and no words say what a blank execution is', (excerpt, picks, width) => {
   const blankIndices = new Set(picks.map((it) => excerpt.steps[it % excerpt.steps.length]!.index));
-  const question = tableOf(excerpt, { blankIndices, blankWitnesses: true });
+  const question = runToEnd(chainTable(excerpt, { blankIndices, blankWitnesses: true }));
   const framesOf = (table: ChainTable) =>
     placed(tableFigure(table, { width }).items).filter((it) => it.role === 'edge');
   expect(framesOf(question)).toEqual(framesOf(tableOf(excerpt)));
@@ -192,6 +193,39 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, 
     ).toEqual([]);
   }
 });
+
+slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, max: 900 })])(
+  'a question has each blank once and no marks, and its solution has the same frames',
+  (whole, picks, width) => {
+    const excerpt = { ...whole, steps: whole.steps.slice(0, 16) };
+    const { model, steps } = excerpt;
+    const blankIndices = new Set(picks.map((it) => steps[it % steps.length]!.index));
+    const question = tableOf(excerpt, { blankIndices, blankWitnesses: true });
+    const solution = tableOf(excerpt, { blankIndices, blankWitnesses: true, solution: true });
+    const framesOf = (table: ChainTable) =>
+      placed(tableFigure(table, { width }).items).filter(
+        ({ role }) => role === 'edge' || role === 'decide',
+      );
+
+    const frames = framesOf(question);
+    expect(frames).toEqual(framesOf(solution));
+    expect(frames.filter(({ role }) => role === 'edge')).toHaveLength(
+      steps.length - blankIndices.size,
+    );
+    for (const { diagram, band, step, isAnswer } of question.rows[0]!.cells) {
+      expect([band, step]).toEqual([undefined, undefined]);
+      expect(diagram.arrows.filter((arrow) => isAnswer || arrow.changed)).toEqual([]);
+    }
+
+    for (const [i, { relation }] of solution.rows[0]!.cells.slice(1).entries()) {
+      const link = similarity(model, steps[i]!.execution, steps[i + 1]!.execution);
+      const witnesses = link.kind === 'invalid' ? [] : link.standings.filter((it) => it.witness);
+      const names = witnesses.map(({ process }) => `p${process}`).join(', ') || 'none';
+      const isInNote = solution.notes.includes(`(${i + 1}) ${names}`);
+      expect(relation).toEqual({ kind: 'asked', answer: isInNote ? `(${i + 1})` : names });
+    }
+  },
+);
 
 slowTest('blank witnesses do not show where a wrong chain breaks', async () => {
   const { stdout } = await sameview(

@@ -1,7 +1,10 @@
 import { chainFigure } from '../../../report/figure-content/chain-figure.js';
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
+import { hasBlanks } from '../../../report/figure-content/hidden-parts.js';
+import { MAX_QUESTION_EXECUTIONS } from '../../../report/figure-content/table/question-table.js';
 import { endsTable } from '../../../report/figure-content/table/small-tables.js';
+import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { perform } from '../../framework/host/perform.js';
@@ -28,8 +31,16 @@ export async function drawTable(
   return {
     picture: await perform(context, task, work),
     facts: () => excerptFacts(selected, {}),
-    notesBefore,
+    notesBefore: [...notesBefore, ...notesOnSmallBlanks(shown, request)],
   };
+}
+
+function notesOnSmallBlanks({ steps }: Excerpt, { style, format }: DrawRequest): readonly string[] {
+  const isForPaper = format === 'svg' || format === 'tikz';
+  if (!isForPaper || !hasBlanks(style) || steps.length <= MAX_QUESTION_EXECUTIONS) {
+    return [];
+  }
+  return [`for larger blanks, select at most ${MAX_QUESTION_EXECUTIONS} executions with --strip`];
 }
 
 /**

@@ -67,7 +67,8 @@ function slidesTable(
   return excerptTable(excerpt, { title, steps, lead, rows }, options);
 }
 
-function shownDecisions(excerpt: Excerpt, options: TableOptions): ChainDecisions {
+/** Returns the decisions that the figure of a chain may show. */
+export function shownDecisions(excerpt: Excerpt, options: TableOptions): ChainDecisions {
   // The decisions stop at an invalid link, so they would show which blank has no witness.
   const wouldRevealMistake = options.blankWitnesses && brokenLink(excerpt) !== undefined;
   return chainDecisions(excerpt, wouldRevealMistake ? { decisions: false } : options);

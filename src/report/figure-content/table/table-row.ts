@@ -6,7 +6,7 @@ import {
   wordlessRow,
 } from '../../../draw/table/chain-table.js';
 import type { Model } from '../../../kernel/index.js';
-import { hasBlanks, hides, withBlanksSolved } from '../hidden-parts.js';
+import { hasBlanks, hides, withBlanksSolved, withoutBlanks } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
 import { rowCells } from './cell-builder.js';
 import type { PlannedRow, TableOptions } from './planned-row.js';
@@ -16,6 +16,10 @@ import type { PlannedRow, TableOptions } from './planned-row.js';
  * because the words of one row also explain the others.
  */
 export function tableRow(planned: PlannedRow, model: Model, options: TableOptions): TableRow {
+  if (options.solution) {
+    return tableRow(planned, model, withoutBlanks(options));
+  }
+
   const { role, label, askedLabel = '', column = 0, steps } = planned;
   const { blankIndices, blankWitnesses } = options;
   const isQuiet = hides(options, 'steps') || (blankWitnesses && planned.mayNameWitness);

@@ -1,4 +1,4 @@
-import type { TableCell } from '../../../draw/table/chain-table.js';
+import { fitsBox, type TableCell } from '../../../draw/table/chain-table.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { crashRound } from '../../../model/failures/delivery.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';
@@ -10,14 +10,6 @@ import { cellsAcross, sheetTable, stepCells } from './step-tables.js';
 /* The boxes and empty cells in which students answer with a pen, and what the key puts in them. */
 
 type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
-
-/**
- * Whether a list of witnesses fits its box. Longer lists of witnesses go below the figure. A
- * subscript takes little room.
- */
-function fitsBox(answer: string): boolean {
-  return answer.replace(/\bp\d\b/g, 'p').length <= 8;
-}
 
 /** The key lists the other right executions only if they have at most this many crashes in all. */
 const MAX_LISTED_CRASHES = 8;

@@ -1,0 +1,96 @@
+import {
+  type ChainTable,
+  fitsBox,
+  type TableCell,
+  type TableRow,
+} from '../../../draw/table/chain-table.js';
+import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import { compare } from '../../../similarity/link/comparison.js';
+import { itemAt } from '../../../support/collections/item-at.js';
+import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
+import type { Work } from '../../../support/work.js';
+import { isBlank, withoutBlanks } from '../hidden-parts.js';
+import { chainSteps } from './chain-steps.js';
+import { chainTable, shownDecisions } from './chain-table.js';
+import { columnsOf, excerptTable } from './excerpt-table.js';
+import type { PlannedRow, TableOptions } from './planned-row.js';
+import { tableRow } from './table-row.js';
+
+/** A longer chain keeps its small cells, because cells for a pen would take several pages. */
+export const MAX_QUESTION_EXECUTIONS = 16;
+
+/**
+ * Builds a chain with blanks to fill in with a pen, or its solution. It has the cells of a paper
+ * worksheet, without any marks or headings. Text and slides show the chain's usual table.
+ */
+export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
+  const asked = { ...options, solution: false };
+  const usual = yield* chainTable(excerpt, asked);
+  const chain = yield* chainSteps(excerpt, shownDecisions(excerpt, asked), asked);
+
+  const steps = chain.map((step, i) => {
+    const isEnd = i === 0 || i === chain.length - 1;
+    return { ...step, outcome: isEnd ? step.outcome : undefined };
+  });
+  const planned: PlannedRow = { role: 'stage', steps, columns: columnsOf(excerpt) };
+  const unmarked = { ...asked, marks: false };
+  const row = tableRow(planned, excerpt.model, unmarked);
+  const cells = row.cells.map((cell, i) => ({
+    ...cell,
+    isAnswer: isBlank(itemAt(steps, i).index, asked),
+  }));
+
+  const question = { ...row, cells, isQuestion: true };
+  const shown = options.solution
+    ? solved(question, excerpt, options)
+    : { row: question, notes: [] };
+  const content = { title: usual.title, lead: usual.lead, steps, rows: [shown.row] };
+  const table = excerptTable(excerpt, content, unmarked);
+  const elsewhere = options.solution ? yield* chainTable(excerpt, withoutBlanks(options)) : usual;
+  return {
+    ...table,
+    notes: [...table.notes, ...shown.notes],
+    hasLargeCells: true,
+    scenes: elsewhere.scenes,
+    inText: () => elsewhere,
+  };
+}
+
+/** Fills in the blanks of a row. A list of witnesses that is too long for its box becomes a note. */
+function solved(
+  question: TableRow,
+  excerpt: Excerpt,
+  options: TableOptions,
+): { readonly row: TableRow; readonly notes: readonly string[] } {
+  const notes: string[] = [];
+  const cells = question.cells.map((cell, i): TableCell => {
+    const filled = cell.isAnswer ? withExecution(cell) : cell;
+    if (cell.relation?.kind !== 'asked') {
+      return filled;
+    }
+
+    const witnesses = witnessList(excerpt, i, options);
+    if (fitsBox(witnesses)) {
+      return { ...filled, relation: { kind: 'asked', answer: witnesses } };
+    }
+    notes.push(`(${i}) ${witnesses}`);
+    return { ...filled, relation: { kind: 'asked', answer: `(${i})` } };
+  });
+  return { row: { ...question, cells }, notes };
+}
+
+function withExecution(cell: TableCell): TableCell {
+  const { diagram, notation, summary } = cell.solution ?? cell;
+  const outcome = cell.outcome && { ...cell.outcome, shown: cell.outcome.solution };
+  return { ...cell, diagram, notation, summary, outcome };
+}
+
+/** Names every witness of a link. Links count from 1. */
+function witnessList({ model, steps }: Excerpt, link: number, options: TableOptions): string {
+  const { names = DEFAULT_NAMES } = options;
+  const before = itemAt(steps, link - 1);
+  const after = itemAt(steps, link);
+  const { comparisons } = compare(model, before.execution, after.execution);
+  const witnesses = comparisons.filter(({ witness }) => witness);
+  return witnesses.map(({ process }) => processName(names, process)).join(', ') || 'none';
+}
