@@ -90,7 +90,7 @@ test('a solution names every witness, and in text it is the figure without blank
   expect(await drawn(`${ASSIGNMENT} --solution`)).toBe(await drawn('-n 4 -f 1 --strip 0..7'));
 });
 
-test('a note says how to get larger blanks, but only if the chain is too long for them', async () => {
+test('a note says how to get larger blanks if the chain is too long for them', async () => {
   const noteFor = async (strip: string) =>
     (await sameview(`draw -n 4 -f 1 --strip ${strip} --blank-witnesses --format svg`)).stderr;
   expect(await noteFor('0..16')).toContain('at most 16 executions with --strip');

@@ -71,7 +71,7 @@ const REPEATED = { ...tableWords('end of the previous row'), isContradiction: fa
 
 const CONTINUED = { ...tableWords('continues below'), isContradiction: false };
 
-/** Wraps a question, in which no blank may appear twice. A line starts with the link to its cell. */
+/** Wraps a question, in which no blank may appear twice. A line may start with a link. */
 function questionLines(row: TableRow, capacity: number): readonly TableLine[] {
   const { role, cells, isWordless = false } = row;
   const count = Math.ceil(cells.length / capacity);

@@ -56,7 +56,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   };
 }
 
-/** Fills in the blanks of a row. A list of witnesses that is too long for its box becomes a note. */
+/** Fills in the blanks of a row. Witnesses that do not fit their box go into a note. */
 function solved(
   question: TableRow,
   excerpt: Excerpt,
