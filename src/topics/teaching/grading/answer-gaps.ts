@@ -16,7 +16,7 @@ interface WrittenExecution {
 }
 
 /** Executions that valid links connect, in any order and direction. */
-export type Stretch = readonly WrittenExecution[];
+export type ValidStretch = readonly WrittenExecution[];
 
 function linkedExecutions(steps: readonly AnswerStep[], model: Model): readonly WrittenExecution[] {
   const written = new Map<string, WrittenExecution>();
@@ -35,9 +35,9 @@ function linkedExecutions(steps: readonly AnswerStep[], model: Model): readonly 
   return [...written.values()].filter((it) => it.neighbours.size > 0);
 }
 
-export function stretchesOf(steps: readonly AnswerStep[], model: Model): readonly Stretch[] {
+export function stretchesOf(steps: readonly AnswerStep[], model: Model): readonly ValidStretch[] {
   const left = new Set(linkedExecutions(steps, model));
-  const stretches: Stretch[] = [];
+  const stretches: ValidStretch[] = [];
   for (const first of left) {
     const stretch = [first];
     left.delete(first);
@@ -68,7 +68,7 @@ const MAX_STRETCHES = 200;
  * within a stretch is free, and a gap costs at least one step. Undefined past the limits.
  */
 export function gapsOf(
-  stretches: readonly Stretch[],
+  stretches: readonly ValidStretch[],
   task: TaskEnds,
 ): readonly AnswerGap[] | undefined {
   if (stretches.length > MAX_STRETCHES) return undefined;
@@ -102,7 +102,7 @@ interface MeasuredStretch {
   readonly after: readonly AnswerGap[];
 }
 
-function measured(stretch: Stretch, { start, end, round, steps }: TaskEnds): MeasuredStretch {
+function measured(stretch: ValidStretch, { start, end, round, steps }: TaskEnds): MeasuredStretch {
   // Among executions that are equally near, the feedback should name one at which the links stop.
   const isLoose = ({ execution, neighbours }: WrittenExecution): boolean =>
     neighbours.size === 1 && !start.has(execution) && !end.has(execution);

@@ -3,7 +3,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { formatExecution, formatNamed } from '../../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
-import { gapsOf, type Stretch, stretchesOf, totalSteps } from './answer-gaps.js';
+import { gapsOf, stretchesOf, totalSteps, type ValidStretch } from './answer-gaps.js';
 import type { AnswerStep } from './answer-steps.js';
 import type { ChainTask } from './assignment.js';
 import { fairnessTest } from './fair-scores.js';
@@ -107,7 +107,7 @@ function openWithProposal(title: string, proposedShare: number): ChainCredit {
  */
 function restsOnUnconnectedLinks(
   share: number,
-  stretches: readonly Stretch[],
+  stretches: readonly ValidStretch[],
   task: TaskEnds,
 ): boolean {
   const connected = stretches.filter((stretch) =>

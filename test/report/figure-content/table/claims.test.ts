@@ -197,7 +197,7 @@ slowLaw([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: d
 );
 
 law([subjects, fc.integer({ min: 400, max: 900 })], { numRuns: draws(300) })(
-  'a lost message ends where it would have arrived, unless an arrowhead is there, and along no other',
+  'a lost message ends at its receiver, unless an arrowhead is there, and lies along no other',
   ({ chain, arrangement }, width) => {
     const { rows } = runToEnd(chainFigure(chain, arrangement, {}));
     for (const { diagram } of rows.flatMap((row) => row.cells)) {
