@@ -1,10 +1,10 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
 import { readExecution } from '../../proof/read/execution.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
-import { wholeBoundRounds } from '../../similarity/generate/provable.js';
 import { Reading } from '../../support/input/reading.js';
 import { modelOf, type StatedModel, type WholeBoundOption } from '../model/model-of.js';
 import { type QuestionOptions, requiredProblem } from '../model/question.js';

@@ -4,9 +4,9 @@ import {
   type Model,
   modelFault,
 } from '../../kernel/model/model.js';
+import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
 import { chainProblem, type Validity } from '../../model/problem/problem.js';
 import { isPlainConsensus, questionOf, statedProblem } from '../../model/problem/question.js';
-import { wholeBoundRounds } from '../../similarity/generate/provable.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 

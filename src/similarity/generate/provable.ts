@@ -15,15 +15,6 @@ export function provableRounds(model: Model): number {
   return failuresOf(model).consensus.most(model);
 }
 
-/**
- * The rounds that a proof of the whole bound rules out. If no number of rounds is enough, as with
- * n−1 lost messages per round, no chain can say so, and f rounds count as the whole bound.
- */
-export function wholeBoundRounds(model: Model): number {
-  const most = provableRounds(model);
-  return most === Infinity ? model.f : Math.max(0, most);
-}
-
 /** Explains why the model has no chain from α^0 to α^n. Returns undefined if it has one. */
 export function notProvable(given: Model): Diagnostic | undefined {
   const model = withRounds(given);
