@@ -105,9 +105,10 @@ describe('merge', () => {
         file: '',
         conclusion: '',
       });
-      expect(await json(`merge ${folder} --claim bound`)).toEqual(
-        await json('check -n 4 -f 2 --claim bound'),
-      );
+      // `merge` trusts its result files, so it does not say `verified`.
+      const { verified, ...checked } = await json('check -n 4 -f 2 --claim bound');
+      expect(verified).toBe(true);
+      expect(await json(`merge ${folder} --claim bound`)).toEqual(checked);
     },
   );
 

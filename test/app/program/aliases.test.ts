@@ -43,8 +43,13 @@ test.each(['--n', 'compare'])('%s is a file name after --', async (word) => {
 });
 
 test('the help lists no alias', async () => {
-  expect((await sameview('--help')).stdout).not.toMatch(/^ +(validate|diagram|render|compare)\b/m);
-  expect((await sameview('draw --help')).stdout).not.toMatch(/--[nf]\b/);
+  const { stdout: commands } = await sameview('--help');
+  expect(commands).toMatch(/^ +verify\b/m);
+  expect(commands).not.toMatch(/^ +(validate|diagram|render|compare)\b/m);
+
+  const { stdout: options } = await sameview('draw --help');
+  expect(options).toContain('--processes');
+  expect(options).not.toMatch(/--[nf]\b/);
 });
 
 test('every command of a pipeline is resolved, for scenarios and the playground', () => {

@@ -149,7 +149,9 @@ describe('advice on a wrong line', () => {
 
   test('does not insert links that pass the end of the proof', async () => {
     const text = PROOF.replace(/111$/, '111 p1@1');
-    expect((await check(text)).diagnostics[0]?.hint).not.toContain('leave out');
+    const [error] = (await check(text)).diagnostics;
+    expect(error?.code).toMatch(/^(link|claim)\./);
+    expect(error?.hint).not.toContain('leave out');
   });
 
   test('says that no line can lead to an execution outside the model', async () => {
@@ -160,7 +162,9 @@ describe('advice on a wrong line', () => {
 
   test('says that ≈ leaves a sketch, and gives way to the next line', async () => {
     const text = `${TWO_INPUTS}~ β_1^1\n~ β_0^1\n~ β_1^1\n~ β_2^1\n~ α^2\n`;
-    expect((await check(text)).diagnostics[0]?.hint).toMatch(/≈ instead of ~.*only a sketch/);
+    expect((await check(text)).diagnostics[0]?.hint).toMatch(
+      /≈ instead of ~.*not a finished proof/,
+    );
     const { diagnostics, next } = await check(text, { next: true });
     expect(diagnostics[0]?.fix).toBeUndefined();
     expect(next?.fix).toBeDefined();

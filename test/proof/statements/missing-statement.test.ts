@@ -45,7 +45,9 @@ test.each(['', '--claim bound'])('check %s names the statement with variables', 
 });
 
 test.each(['', '--claim bound'])('check %s --hints few names no statement', async (options) => {
-  expect(await wordsOf(`${options} --hints few`, ALPHA_HALF)).not.toContain('β_j^i');
+  const words = await wordsOf(`${options} --hints few`, ALPHA_HALF);
+  expect(words).toMatch(/accepted|rejected/);
+  expect(words).not.toContain('β_j^i');
 });
 
 test('no statement is suggested if only one link is missing', async () => {
