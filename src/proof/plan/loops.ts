@@ -89,9 +89,31 @@ function isSameKind(example: PlanSegment, segment: PlanSegment): boolean {
     : example.kind === segment.kind;
 }
 
-/** Compares segments down to their links. It visits each pair of a lemma's cases only once. */
+/**
+ * Compares segments down to their links. It compares an example with each of a lemma's cases only
+ * once.
+ *
+ * Following is not transitive. Two single losses follow "lose several messages, then one", and
+ * three single losses follow those two, but not the first example. So a part that cites a step is
+ * represented by that step, which is also all that a reader sees of it.
+ */
 export class MethodCheck {
-  readonly #known = new Map<string, boolean>();
+  readonly #known = new Map<PlanSegment, Map<string, boolean>>();
+  readonly #cited = new Map<PlanSegment, PlanSegment>();
+
+  /** Records that the plan explains a segment by citing the step for this example. */
+  cite(segment: PlanSegment, example: PlanSegment): void {
+    this.#cited.set(segment, example);
+  }
+
+  /** Records that the plan explains these turns by "repeat", so they cite what the first does. */
+  fold(first: Turn, turns: readonly Turn[]): void {
+    for (const turn of turns) {
+      for (const [i, segment] of turn.entries()) {
+        this.cite(segment, this.#shown(first[i]!));
+      }
+    }
+  }
 
   /**
    * Whether a segment has the example's steps, forwards or backwards. It may be about other
@@ -100,19 +122,35 @@ export class MethodCheck {
   follows(example: PlanSegment, segment: PlanSegment): boolean {
     if (!isSameKind(example, segment)) return false;
     if (example.level.isLink || example.key === segment.key) return true;
-    const key = `${example.key}|${example.isForwards}|${segment.key}`;
-    if (!this.#known.has(key)) this.#known.set(key, this.#hasSameLoops(example, segment));
-    return this.#known.get(key)!;
+
+    const known = this.#known.get(example) ?? new Map<string, boolean>();
+    const doesFollow = known.get(segment.key) ?? this.#hasSameLoops(example, segment);
+    this.#known.set(example, known.set(segment.key, doesFollow));
+    return doesFollow;
   }
 
-  /** Whether each segment of a turn follows the one in the same place of the example. */
+  /** Whether each segment of a turn follows what the plan shows in that place of the example. */
   repeats(example: Turn, turn: Turn): boolean {
-    return example.every((segment, i) => this.follows(segment, turn[i]!));
+    return example.every((segment, i) => this.follows(this.#shown(segment), turn[i]!));
+  }
+
+  #shown(segment: PlanSegment): PlanSegment {
+    return this.#cited.get(segment) ?? segment;
+  }
+
+  /** Returns an example's loops. Turns that cite different steps do not count as a loop. */
+  #shownLoops(example: PlanSegment): readonly Loop[] {
+    return loopsIn(example.parts(), example.process).flatMap((loop): readonly Loop[] => {
+      const [first] = loop;
+      const citesOtherStep = (segment: PlanSegment, i: number): boolean =>
+        this.#cited.has(segment) && this.#shown(segment) !== this.#shown(first[i]!);
+      return loop.some((turn) => turn.some(citesOtherStep)) ? loop.map((turn) => [turn]) : [loop];
+    });
   }
 
   #hasSameLoops(example: PlanSegment, segment: PlanSegment): boolean {
     let rest = partsLike(example, segment);
-    for (const [first, second] of loopsIn(example.parts(), example.process)) {
+    for (const [first, second] of this.#shownLoops(example)) {
       const turns = leadingTurns(
         second ? rest : rest.slice(0, first.length),
         first.length,

@@ -190,6 +190,7 @@ class Planner {
       const rest = loop.slice(shown);
       if (rest.length === 0) return signs;
       const isRepeat = rest.every((turn) => this.#check.repeats(first, turn));
+      if (isRepeat) this.#check.fold(first, rest);
       return [...signs, { ...signOf(rest.flat()), repeats: isRepeat ? first : undefined }];
     });
   }
@@ -208,6 +209,7 @@ class Planner {
     const cites = segment.level.isLink
       ? undefined
       : (this.#stepFor(segment) ?? this.#addStep(segment));
+    if (cites) this.#check.cite(segment, cites.segment);
     return { ...signOf([segment]), cites };
   }
 }

@@ -1,12 +1,12 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Execution, Model } from '../../../src/kernel/index.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
-import { type PlanSign, type PlanStep, planOf } from '../../../src/proof/plan/plan.js';
+import { type Plan, type PlanSign, type PlanStep, planOf } from '../../../src/proof/plan/plan.js';
 import { argumentPicture } from '../../../src/report/figure-content/table/argument-picture.js';
 import { draws, law } from '../../law.js';
 import { isCorrect, isDelivered, isUp, nestedView } from '../../oracle/views.js';
-import { chainOf, variedProofs } from './varied-proofs.js';
+import { chainOf, type VariedProof, variedProof, variedProofs } from './varied-proofs.js';
 
 const range = (length: number) => [...Array(length).keys()];
 
@@ -83,17 +83,38 @@ function cited({ cites, segments }: PlanSign, words: readonly string[]) {
   return links && cites.segment.isForwards !== segments[0]!.isForwards ? undone(links) : links;
 }
 
+/** Returns the plan of a proof, if it has one, after checking it against the proof's links. */
+function replayedPlan({ model, executions }: VariedProof): Plan | undefined {
+  const plan = planOf(new ProofLevel(chainOf(model, executions)));
+  const words = executions.slice(1).map((it, i) => wordOf(model, executions[i]!, it));
+  if (plan) expect(matches(replay(plan.steps.at(-1)!, words), words)).toBe(true);
+  return plan;
+}
+
 law([variedProofs], { numRuns: draws(600) })(
   'each citation and repetition in a plan holds when the cited steps are replayed',
-  ({ model, executions, isUniform }) => {
-    const plan = planOf(new ProofLevel(chainOf(model, executions)));
-    const words = executions.slice(1).map((it, i) => wordOf(model, executions[i]!, it));
-    if (plan) expect(matches(replay(plan.steps.at(-1)!, words), words)).toBe(true);
-    if (!isUniform) return;
-    expect(plan?.steps).toHaveLength(model.rounds + 1);
+  (proof) => {
+    const plan = replayedPlan(proof);
+    if (!proof.isUniform) return;
+    expect(plan?.steps).toHaveLength(proof.model.rounds + 1);
     expect(plan!.steps.at(-1)!.signs.at(-1)!.repeats).toHaveLength(3);
   },
 );
+
+test('a ≈ cites a step only if its parts follow the steps that this step cites', () => {
+  // Step 1 loses a batch of messages and then one more. Two single losses follow it, but three do
+  // not, although they are the same loop with one more turn.
+  const usual = { batches: false, hidesFromOne: false, dithers: false };
+  const proof = variedProof({
+    model: { n: 5, f: 3, rounds: 3 },
+    orders: [[3, 2, 4, 1, 0]],
+    usual,
+    keepsReceiver: false,
+    odd: { method: { ...usual, batches: true }, dithers: false, call: 2 },
+  });
+
+  expect(replayedPlan(proof)).toBeDefined();
+});
 
 /** Reads `p3, p1` or `p3…p1`, in ascending order. */
 function processesIn(words: string) {

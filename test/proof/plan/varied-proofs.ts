@@ -10,6 +10,33 @@ interface Toggle {
   readonly round: number;
 }
 
+/** How one call silences a process. */
+interface Method {
+  readonly batches: boolean;
+  readonly hidesFromOne: boolean;
+  readonly dithers: boolean;
+}
+
+interface Choices {
+  readonly model: Model;
+  /** The calls use these orders of the processes in turn. */
+  readonly orders: readonly (readonly number[])[];
+  readonly usual: Method;
+  readonly keepsReceiver: boolean;
+  /** The one call, counted from 0, that does not use the usual method. */
+  readonly odd: {
+    readonly method: Method;
+    readonly dithers: boolean;
+    readonly call: number;
+  } | null;
+}
+
+export interface VariedProof {
+  readonly model: Model;
+  readonly executions: readonly Execution[];
+  readonly isUniform: boolean;
+}
+
 const method = fc.record({
   batches: fc.boolean(),
   hidesFromOne: fc.boolean(),
@@ -37,45 +64,46 @@ export const variedProofs = fc
     keepsReceiver: fc.boolean(),
     odd: fc.option(fc.record({ method, dithers: fc.boolean(), call: fc.nat(20) }), { freq: 3 }),
   })
-  .map(({ model, orders, usual, keepsReceiver, odd }) => {
-    const { n, rounds } = model;
-    let calls = 0;
-    const silence = (from: number, round: number, alive: readonly number[]): Toggle[] => {
-      const own = calls === odd?.call ? { ...odd.method, dithers: odd.dithers } : usual;
-      const others = orders[calls++ % orders.length]!.filter(
-        (it) => it !== from && alive.includes(it),
-      );
-      if (round === rounds) {
-        const groups = own.batches
-          ? [others.slice(1), others.slice(0, 1)]
-          : others.map((it) => [it]);
-        return [...(own.dithers ? [groups[0]!, groups[0]!] : []), ...groups].map((to) => ({
-          from,
-          to,
-          round,
-        }));
-      }
-      const hide = (receiver: number) =>
-        own.hidesFromOne && round + 1 === rounds
-          ? [{ from: receiver, to: [others.find((it) => it !== receiver)!], round: rounds }]
-          : silence(receiver, round + 1, others);
-      const kept = others.slice(0, keepsReceiver && round === 1 ? 1 : 0);
-      return [
-        ...silence(from, round + 1, alive),
-        ...others
-          .slice(kept.length)
-          .flatMap((it) => [...hide(it), { from, to: [it], round }, ...hide(it).reverse()]),
-        ...kept.flatMap(hide),
-      ];
-    };
-    const all = orders[0]!.filter((it) => it < n);
-    const toggles = all.flatMap((from) => {
-      const there = silence(from, 1, all);
-      const back = keepsReceiver ? [...there] : silence(from, 1, all);
-      return [...there, { from, to: [], round: 0 }, ...back.reverse()];
-    });
-    return { model, executions: executionsOf(toggles, model), isUniform: odd === null };
+  .map(variedProof);
+
+/** Builds the proof that makes these choices. */
+export function variedProof({ model, orders, usual, keepsReceiver, odd }: Choices): VariedProof {
+  const { n, rounds } = model;
+  let calls = 0;
+  const silence = (from: number, round: number, alive: readonly number[]): Toggle[] => {
+    const own = calls === odd?.call ? { ...odd.method, dithers: odd.dithers } : usual;
+    const others = orders[calls++ % orders.length]!.filter(
+      (it) => it !== from && alive.includes(it),
+    );
+    if (round === rounds) {
+      const groups = own.batches ? [others.slice(1), others.slice(0, 1)] : others.map((it) => [it]);
+      return [...(own.dithers ? [groups[0]!, groups[0]!] : []), ...groups].map((to) => ({
+        from,
+        to,
+        round,
+      }));
+    }
+    const hide = (receiver: number) =>
+      own.hidesFromOne && round + 1 === rounds
+        ? [{ from: receiver, to: [others.find((it) => it !== receiver)!], round: rounds }]
+        : silence(receiver, round + 1, others);
+    const kept = others.slice(0, keepsReceiver && round === 1 ? 1 : 0);
+    return [
+      ...silence(from, round + 1, alive),
+      ...others
+        .slice(kept.length)
+        .flatMap((it) => [...hide(it), { from, to: [it], round }, ...hide(it).reverse()]),
+      ...kept.flatMap(hide),
+    ];
+  };
+  const all = orders[0]!.filter((it) => it < n);
+  const toggles = all.flatMap((from) => {
+    const there = silence(from, 1, all);
+    const back = keepsReceiver ? [...there] : silence(from, 1, all);
+    return [...there, { from, to: [], round: 0 }, ...back.reverse()];
   });
+  return { model, executions: executionsOf(toggles, model), isUniform: odd === null };
+}
 
 function executionsOf(toggles: readonly Toggle[], { n }: Model): readonly Execution[] {
   const all = [...Array(n).keys()];
