@@ -83,6 +83,14 @@ test('an assignment has room for a pen, and takes at most half a page', async ()
   expect(millimetres(/viewBox="0 0 \S+ (\S+)"/.exec(stdout)?.[1])).toBeLessThan(297 / 2);
 });
 
+test('an assignment says once what to fill in, and where its second row starts', async () => {
+  const { stdout } = await sameview(`draw ${ASSIGNMENT} --format tikz`);
+  const phrases = ['write the inputs', 'any one', 'chain continues', 'by the links', '{input}'];
+  for (const phrase of phrases) {
+    expect(stdout.split(phrase), phrase).toHaveLength(2);
+  }
+});
+
 test('a solution names every witness, and in text it is the figure without blanks', async () => {
   const { svg } = await layoutOf(`${ASSIGNMENT} --solution`);
   expect(svg).toContain('box says p1, p2, p3');

@@ -92,6 +92,8 @@ export const CHAIN_WORDS: LegendWords = { unchanged: '' };
 export interface LegendEntry {
   readonly items: readonly Item[];
   readonly words: string;
+  /** The width of the items, if it is not that of a usual symbol. */
+  readonly width?: number;
 }
 
 /**
@@ -264,8 +266,8 @@ export function legendBlock(
     align = 'centre',
   }: { widthOf?: typeof measure; align?: 'left' | 'centre' } = {},
 ): Block {
-  const blocks = entries.map(({ items, words }): Block => {
-    const x = items.length === 0 ? 0 : KEY_SIZE.width + 3;
+  const blocks = entries.map(({ items, words, width: symbolWidth = KEY_SIZE.width }): Block => {
+    const x = items.length === 0 ? 0 : symbolWidth + 3;
     const label = text({ x, y: MIDDLE.y }, 'start', words, size, 'note');
     return {
       width: x + widthOf(words, size),

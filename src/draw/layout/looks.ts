@@ -99,6 +99,47 @@ const EMPHASES = {
 } as const;
 
 export function lookOf(item: SimpleItem): ItemLook {
+  const usual = usualLook(item);
+  return item.isForCopier ? copierLook(item, usual) : usual;
+}
+
+/** The thinnest line that a scan with 150 dpi keeps whole. */
+const COPIER_WIDTH = 1.15;
+
+/** Without greys, weight alone sets messages and answer frames apart from the lines around them. */
+const COPIER_LOOKS: Readonly<Record<string, ItemLook>> = {
+  'message plain': { width: 1.7 },
+  'message lit': { width: 2.4 },
+  'message changed': { width: 3.4 },
+  'lost plain': { width: 1.7, dash: [4.5, 4] },
+  'stop plain': { width: 3.4 },
+  'decide plain': { width: 3 },
+  'marker plain': { fill: 'paper', width: 2 },
+  'change plain': { fill: 'paper' },
+};
+
+/** Draws everything in ink. A 1 gets a heavy ring, because a white digit on black would fill in. */
+function copierLook(item: SimpleItem, usual: ItemLook): ItemLook {
+  if (item.kind === 'text') {
+    return { fill: 'ink', isBold: usual.isBold === true || item.role === 'inverse' };
+  }
+  if (item.kind === 'dot') {
+    return { fill: 'ink' };
+  }
+  if (usual.pen === undefined) {
+    return usual;
+  }
+  if (item.role === 'one') {
+    return { ...HOLLOW, width: 3.4 };
+  }
+
+  const isDotted = usual.dash?.[0] === 0;
+  const width = Math.max(usual.width ?? 1, isDotted ? 1.8 : COPIER_WIDTH);
+  const fill = usual.fill && (item.kind === 'line' ? 'ink' : usual.fill);
+  return { ...usual, pen: 'ink', fill, width, ...COPIER_LOOKS[`${item.role} ${item.emphasis}`] };
+}
+
+function usualLook(item: SimpleItem): ItemLook {
   if (item.kind !== 'text') return shapeLook(item);
   const isHeading = item.role === 'name' && item.emphasis === 'lit';
   return { fill: textColour(item), isBold: isHeading || item.role === 'bold' };
@@ -138,7 +179,7 @@ function textColour({ role, emphasis }: TextItem): ColourName {
   return role === 'round' || role === 'note' || emphasis === 'muted' ? 'line' : 'ink';
 }
 
-/** The name of an item's style. Items of the same kind with the same name look the same. */
+/** The name of an item's style. In a figure, items of the same kind and name look the same. */
 export function lookName(item: SimpleItem): string {
   const shape = item.kind === 'cross' ? ' cross' : item.kind === 'line' && item.head ? ' head' : '';
   return `sv ${item.role}${item.emphasis === 'plain' ? '' : ` ${item.emphasis}`}${shape}`;

@@ -1,4 +1,4 @@
-import type { SimpleItem } from '../layout/figure.js';
+import type { Figure, SimpleItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, lookName, lookOf } from '../layout/looks.js';
 import { decimal } from '../layout/plane.js';
 
@@ -7,6 +7,14 @@ export type PictureTheme = 'light' | 'dark' | 'auto' | 'mono';
 
 /** Where colours come from: a theme, or a page that defines the CSS `properties`. */
 export type Palette = PictureTheme | 'page';
+
+/** Returns the palette for a figure. One for a copier needs pure black, which `light` lacks. */
+export function paletteFor<Chosen extends Palette>(
+  figure: Figure,
+  chosen: Chosen,
+): Chosen | 'mono' {
+  return figure.isForCopier && chosen === 'light' ? 'mono' : chosen;
+}
 
 /**
  * An item's class and style as attributes. Inkscape and LibreOffice misread style sheets, so no

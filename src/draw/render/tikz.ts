@@ -1,7 +1,7 @@
 import type { Figure, Item, LineItem, Point, SimpleItem, TextItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, type ItemLook, lookName, lookOf } from '../layout/looks.js';
 import { arrowHead, decimal } from '../layout/plane.js';
-import { colour, type PictureTheme } from './svg-style.js';
+import { colour, type PictureTheme, paletteFor } from './svg-style.js';
 import { tex } from './tex.js';
 
 export interface TikzOptions {
@@ -66,7 +66,7 @@ function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): r
   const options = writer.options();
   const drawn = [
     `\\begin{tikzpicture}[${options}]`,
-    ...colourDefinitions(`sameviewpaper ${options}`, theme),
+    ...colourDefinitions(`sameviewpaper ${options}`, paletteFor(figure, theme ?? 'light')),
     `\\useasboundingbox ${frame}`,
     ...body,
     '\\end{tikzpicture}%',

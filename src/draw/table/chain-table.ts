@@ -64,6 +64,8 @@ export interface TableRow {
   /** The sentences above the cells, and those below them. */
   readonly explanation?: TableWords | undefined;
   readonly remark?: TableWords | undefined;
+  /** Sentences with bullets, which follow the explanation. */
+  readonly list?: readonly string[];
   /** The column of the first cell. It is 0 unless a strip starts in the middle of this row. */
   readonly column: number;
   readonly cells: readonly TableCell[];

@@ -1,6 +1,6 @@
 import { padded } from '../layout/arrange.js';
 import type { Block, TextRole } from '../layout/figure.js';
-import { box, text } from '../layout/items.js';
+import { box, group, text } from '../layout/items.js';
 import type { Emphasis } from '../model/diagram.js';
 import { type TableWords, tableWords } from './chain-table.js';
 import { proseLines, proseWidth } from './prose-width.js';
@@ -42,6 +42,17 @@ export function paragraph(
     ),
   };
   return [block];
+}
+
+/** A paragraph that is indented after a bullet. */
+export function listItem(words: string, grid: TableGrid): readonly Block[] {
+  const { proseFont: indent, spacing } = grid;
+  const bullet = text({ x: 0, y: (spacing.leading * indent) / 2 }, 'start', '•', indent, 'caption');
+  return paragraph(words, { ...grid, width: grid.width - indent }).map((block) => ({
+    ...block,
+    width: indent + block.width,
+    items: [bullet, group(block.items, { x: indent, y: 0 })],
+  }));
 }
 
 /** A contradiction in its frame. */

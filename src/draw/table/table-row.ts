@@ -6,7 +6,7 @@ import type { TableRow } from './chain-table.js';
 import { proseLines, proseWidth } from './prose-width.js';
 import { leftOf, type TableGrid, TIGHT } from './table-grid.js';
 import { lineBlock, roundsBlocks } from './table-line.js';
-import { framedParagraph, paragraph } from './table-prose.js';
+import { framedParagraph, listItem, paragraph } from './table-prose.js';
 import type { TableLine, WrappedRow } from './wrap-rows.js';
 
 export interface RowOptions {
@@ -27,7 +27,8 @@ export function rowBlocks(
   const lines = row.lines.map((it) => {
     const rounds = hasRoundNumbers ? roundsBlocks(it, grid) : [];
     const parts = [headingsBlock(it, grid), lineBlock(it, grid, cache), ...rounds];
-    return stack([...parts, outcomesBlock(it, grid)], 0, 'left');
+    const continuation = paragraph(it.continuation, grid);
+    return stack([...continuation, ...parts, outcomesBlock(it, grid)], 0, 'left');
   });
   const first = lines[0]!;
   const x = first.width + 10 * zoom;
@@ -51,11 +52,11 @@ function beside(cells: Block, words: Block, x: number): Block {
 
 /** The label, with the cost at its right if there is room, and the explanation. */
 function wordsAbove(
-  { role, label, cost, explanation }: TableRow,
+  { role, label, cost, explanation, list = [] }: TableRow,
   grid: TableGrid,
 ): readonly Block[] {
   const { width, proseFont: font, spacing } = grid;
-  const sentences = paragraph(explanation, grid);
+  const sentences = [...paragraph(explanation, grid), ...list.flatMap((it) => listItem(it, grid))];
   const look = role === 'stage' ? 'label' : 'heading';
   const room = width - proseWidth(cost?.solution ?? '', font) - font;
   const [heading] =

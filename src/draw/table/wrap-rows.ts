@@ -12,6 +12,8 @@ import {
 /** The cells of a row that are side by side. */
 export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
   readonly headings: readonly TableHeading[];
+  /** Says where the line's first link starts, if that is in the line above. */
+  readonly continuation?: string | undefined;
 }
 
 /** What the steps between the columns `from` and `to` do. */
@@ -69,8 +71,6 @@ export function columnCount(rows: readonly Pick<TableRow, 'column' | 'cells'>[])
 /** An execution that two lines share could otherwise be taken for two. */
 const REPEATED = { ...tableWords('end of the previous row'), isContradiction: false };
 
-const CONTINUED = { ...tableWords('continues below'), isContradiction: false };
-
 /** Wraps a question, in which no blank may appear twice. A line may start with a link. */
 function questionLines(row: TableRow, capacity: number): readonly TableLine[] {
   const { role, cells, isWordless = false } = row;
@@ -78,13 +78,18 @@ function questionLines(row: TableRow, capacity: number): readonly TableLine[] {
   const cut = (line: number): number => Math.ceil((line * cells.length) / count);
 
   return Array.from({ length: count }, (_, line) => {
-    const end = cut(line + 1);
-    const part = cells.slice(cut(line), end);
-    const last = itemAt(part, -1);
-    const isContinued = cells[end]?.relation !== undefined && !isWordless;
-    const closing = isContinued ? { ...last, outcome: last.outcome ?? CONTINUED } : last;
-    return { role, column: 0, cells: part.with(-1, closing), headings: [], isWordless };
+    const part = cells.slice(cut(line), cut(line + 1));
+    const previous = cells[cut(line) - 1];
+    const isContinued = previous && itemAt(part, 0).relation && !isWordless;
+    const continuation = isContinued ? continuationFrom(previous) : undefined;
+    return { role, column: 0, cells: part, headings: [], continuation, isWordless };
   });
+}
+
+function continuationFrom({ name }: TableCell): string {
+  // A label that has several words may be a sentence, and not a name.
+  const start = name && !name.includes(' ') ? `${name} at ` : '';
+  return `The chain continues from ${start}the end of the row above:`;
 }
 
 /** The cells of each line. A list without any links has no need to repeat a cell. */

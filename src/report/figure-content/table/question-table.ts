@@ -3,6 +3,7 @@ import {
   fitsBox,
   type TableCell,
   type TableRow,
+  tableWords,
 } from '../../../draw/table/chain-table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { compare } from '../../../similarity/link/comparison.js';
@@ -19,6 +20,15 @@ import { tableRow } from './table-row.js';
 /** A longer chain keeps its small cells, because cells for a pen would take several pages. */
 export const MAX_QUESTION_EXECUTIONS = 16;
 
+const LINK_RULE =
+  'Then each link ∼ preserves the decision, because its witness cannot distinguish the two ' +
+  'executions.';
+
+/** Concludes a chain that stops short of the contradiction. */
+const OUTLOOK =
+  'If further links lead to an execution in which validity requires another decision, then no ' +
+  'such algorithm exists.';
+
 /**
  * Builds a chain with blanks to fill in with a pen, or its solution. It has the cells of a paper
  * worksheet, without any marks or headings. Text and slides show the chain's usual table.
@@ -26,7 +36,8 @@ export const MAX_QUESTION_EXECUTIONS = 16;
 export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
   const asked = { ...options, solution: false };
   const usual = yield* chainTable(excerpt, asked);
-  const chain = yield* chainSteps(excerpt, shownDecisions(excerpt, asked), asked);
+  const decided = shownDecisions(excerpt, asked);
+  const chain = yield* chainSteps(excerpt, decided, asked);
 
   const steps = chain.map((step, i) => {
     const isEnd = i === 0 || i === chain.length - 1;
@@ -35,16 +46,25 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const planned: PlannedRow = { role: 'stage', steps, columns: columnsOf(excerpt) };
   const unmarked = { ...asked, marks: false };
   const row = tableRow(planned, excerpt.model, unmarked);
-  const cells = row.cells.map((cell, i) => ({
-    ...cell,
-    isAnswer: isBlank(itemAt(steps, i).index, asked),
-  }));
+  const cells = row.cells.map(
+    (cell, i): TableCell => ({
+      ...cell,
+      isAnswer: isBlank(itemAt(steps, i).index, asked),
+    }),
+  );
 
-  const question = { ...row, cells, isQuestion: true };
+  const last = itemAt(cells, -1);
+  const isCarried = decided.decisions.at(-1)?.reason === 'link' && Boolean(last.outcome?.shown);
+  const explained = isCarried ? cells.with(-1, withReason(last)) : cells;
+
+  const question = { ...row, cells: explained, isQuestion: true };
   const shown = options.solution
     ? solved(question, excerpt, options)
     : { row: question, notes: [] };
-  const content = { title: usual.title, lead: usual.lead, steps, rows: [shown.row] };
+  const argument = [...usual.lead, ...(isCarried ? [LINK_RULE] : [])].join(' ');
+  const lead = [argument, taskOf(cells, options)].filter(Boolean);
+  const caption = isCarried ? (decided.conclusion ?? OUTLOOK) : undefined;
+  const content = { title: usual.title, lead, caption, steps, rows: [shown.row] };
   const table = excerptTable(excerpt, content, unmarked);
   const elsewhere = options.solution ? yield* chainTable(excerpt, withoutBlanks(options)) : usual;
   return {
@@ -54,6 +74,26 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
     scenes: elsewhere.scenes,
     inText: () => elsewhere,
   };
+}
+
+/** Says what students put into each kind of blank. */
+function taskOf(cells: readonly TableCell[], { values }: TableOptions): string {
+  const inputs = values === false ? '' : 'write the inputs in the circles, and ';
+  const frames = `In each heavy frame, ${inputs}draw the messages and any failure.`;
+  const boxes = 'In each box, name a witness. If there are several, any one will do.';
+
+  const hasFrames = cells.some(({ isAnswer }) => isAnswer);
+  const hasBoxes = cells.some(({ relation }) => relation?.kind === 'asked');
+  return [hasFrames && frames, hasBoxes && boxes].filter(Boolean).join(' ');
+}
+
+/** Adds the reason to a decision that the links have carried. A contradiction has its own words. */
+function withReason(cell: TableCell): TableCell {
+  const { outcome } = cell;
+  if (outcome === undefined || outcome.isContradiction) {
+    return cell;
+  }
+  return { ...cell, outcome: { ...outcome, ...tableWords(`${outcome.solution} by the links`) } };
 }
 
 /** Fills in the blanks of a row. Witnesses that do not fit their box go into a note. */

@@ -11,9 +11,7 @@ import type { SheetTexts } from '../texts/en.js';
  */
 export function alternativeText(picture: SheetPicture, texts: SheetTexts): string {
   const notes =
-    picture.kind === 'chain-table'
-      ? picture.rows.map((it) => it.explanation?.shown)
-      : picture.notes;
+    picture.kind === 'chain-table' ? picture.rows.flatMap((row) => row.list ?? []) : picture.notes;
   const diagrams = cellsIn(picture).flatMap(({ name, relation, diagram }) => {
     const symbol = relation && symbolOf(relation);
     const link = symbol && symbol.sign + symbol.witness;

@@ -1,3 +1,4 @@
+import { forCopier } from '../../../draw/layout/copier.js';
 import type { PictureCell } from '../../../draw/model/picture.js';
 import type { SheetPicture } from '../exercise.js';
 import { sumOf } from '../points.js';
@@ -61,7 +62,13 @@ export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSe
   }
   // On the students' first page, the example has the legend.
   const room = first - (isOnEachPage && style.isSolved ? LEGEND_HEIGHT : 0);
-  return paginate(drawn, room, height).map((it) => withLegend(fillPage(it), sheet));
+  const pages = paginate(drawn, room, height).map((it) => withLegend(fillPage(it), sheet));
+  return style.answers === 'paper' ? pages.map((page) => page.map(sectionForCopier)) : pages;
+}
+
+function sectionForCopier(section: PrintedSection): PrintedSection {
+  const scaled = section.figure;
+  return { ...section, figure: scaled && { ...scaled, figure: forCopier(scaled.figure) } };
 }
 
 interface SheetPage {

@@ -1,4 +1,4 @@
-import { type ChainTable, tableWords } from '../../../draw/table/chain-table.js';
+import type { ChainTable } from '../../../draw/table/chain-table.js';
 import type { Names } from '../../../support/text/names.js';
 import { sheetTable, stepCells } from '../exercises/step-tables.js';
 import type { SheetTexts } from '../texts/en.js';
@@ -19,7 +19,7 @@ export function readingExample({ paper }: SheetTexts, names: Names): ChainTable 
   const rows = table.rows.map((row) => ({
     ...row,
     role: 'aside' as const,
-    explanation: tableWords(paper.reading),
+    list: paper.reading,
   }));
   return { ...table, rows, penCells: 5 };
 }

@@ -1,3 +1,4 @@
+import { forCopier } from '../../../draw/layout/copier.js';
 import type { Figure } from '../../../draw/layout/figure.js';
 import { layOutPicture, type SheetOptions } from '../../../draw/layout/lay-out-picture.js';
 import { METRICS } from '../../../draw/layout/metrics.js';
@@ -59,7 +60,7 @@ export function sheetFigure(
   return { figure: natural.figure, scale: natural.scale * scale };
 }
 
-/** A sheet that is answered on paper gets printed and copied, so its figures have only greys. */
+/** A sheet that is answered on paper gets printed and copied, so its figures have no colours. */
 export function themeOf({ answers }: SheetStyle): PictureTheme {
   return answers === 'paper' ? 'mono' : 'light';
 }
@@ -67,7 +68,7 @@ export function themeOf({ answers }: SheetStyle): PictureTheme {
 /** A picture as SVG for a format without pages. */
 export function unpagedSvg(picture: SheetPicture, texts: SheetTexts, theme?: PictureTheme): string {
   const { figure, scale } = sheetFigure(picture, texts, 1);
-  return svg(figure, { scale: MAX_SCALE * scale, theme });
+  return svg(theme === 'mono' ? forCopier(figure) : figure, { scale: MAX_SCALE * scale, theme });
 }
 
 /** The scale at which the diagrams fill the text width, after wrapping them at `width`. */
