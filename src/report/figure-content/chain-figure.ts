@@ -20,7 +20,8 @@ export function* chainFigure(
     return yield* questionTable(excerpt, options);
   }
   if (options.solution) {
-    return yield* chainFigure(excerpt, arrangement, withoutBlanks(options));
+    const solved = { ...withoutBlanks(options), solvedIndices: options.blankIndices };
+    return yield* chainFigure(excerpt, arrangement, solved);
   }
 
   if (asksSimilarity(excerpt, options)) return similarityQuestion(excerpt, options);

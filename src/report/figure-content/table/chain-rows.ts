@@ -1,7 +1,8 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
-import { BroadcastSet, failingIn } from './drawn-senders.js';
+import { groupBy } from '../../../support/collections/groups.js';
+import { type Broadcast, BroadcastSet, failingIn, isSilent } from './drawn-senders.js';
 
 /* Finds the rows of a chain from its executions alone, so that any chain gets a table. */
 
@@ -65,19 +66,59 @@ function turnSpan(all: readonly Execution[], span: RowSpan): TurnSpan | undefine
 }
 
 /**
- * Fills each row with up to `capacity` executions, and cuts it at the last new one that has the
- * fewest failures. That is where a lemma ends, and the next row starts there.
+ * Fills each row with up to `capacity` executions, and stops before it needs another sender. It is
+ * cut at the last new execution that has the fewest failures, because a lemma ends there.
+ * @param blankIndices the executions that must not affect the rows, which would hint at them
  */
-export function filledSpans({ steps }: Excerpt, capacity: number): readonly RowSpan[] {
-  const failures = steps.map((it) => new BroadcastSet(failingIn(it.execution)).all.length);
+export function filledSpans(
+  { steps }: Excerpt,
+  capacity: number,
+  blankIndices?: ReadonlySet<bigint>,
+): readonly RowSpan[] {
+  const visible = steps.map(({ index, execution }) =>
+    blankIndices?.has(index) ? undefined : execution,
+  );
+  const drawn = visible.map((execution) =>
+    execution ? failingIn(execution).filter((broadcast) => !isSilent(execution, broadcast)) : [],
+  );
+  // A row avoids ending at a blank, which the next row would repeat.
+  const failures = visible.map((execution) =>
+    execution ? new BroadcastSet(failingIn(execution)).all.length : Infinity,
+  );
   const last = steps.length - 1;
+
   const spans: RowSpan[] = [];
-  for (let start = 0; start < last; start = spans.at(-1)!.end) {
-    const candidates = failures.slice(start + 1, start + capacity);
+  let start = 0;
+  while (start < last) {
+    const farthest = start + uncrowdedLength(drawn.slice(start, start + capacity)) - 1;
+    const candidates = failures.slice(start + 1, farthest + 1);
     const calmest = start + 1 + candidates.lastIndexOf(Math.min(...candidates));
-    spans.push({ start, end: last < start + capacity ? last : calmest });
+    const end = farthest === last ? last : calmest;
+    spans.push({ start, end });
+    start = end;
   }
   return spans;
+}
+
+/** For each of some consecutive executions, the failing broadcasts that it must draw. */
+type FailingBroadcasts = readonly (readonly Broadcast[])[];
+
+/** Returns how many of these executions can share a row. A single link always can. */
+function uncrowdedLength(failing: FailingBroadcasts): number {
+  let length = failing.length;
+  while (length > 2 && isCrowded(failing.slice(0, length))) {
+    length--;
+  }
+  return length;
+}
+
+/** Whether a row would draw more senders in some round than any one of its links needs. */
+function isCrowded(failing: FailingBroadcasts): boolean {
+  const links = failing.slice(1).map((_, i) => new BroadcastSet(failing.slice(i, i + 2).flat()));
+  const byRound = groupBy(new BroadcastSet(failing.flat()).all, ({ round }) => round);
+  return [...byRound.values()].some(
+    (senders) => !links.some((link) => senders.every((sender) => link.has(sender))),
+  );
 }
 
 /** As many cells as fit the column of an article, for a few processes. */

@@ -2,7 +2,6 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import { crashRound, type MessageSlot } from '../../../model/failures/delivery.js';
 import { lostBy } from '../../../model/failures/omissions.js';
 import { type LinkChange, messagesOf } from '../../../similarity/link/link-reason.js';
-import { groupBy } from '../../../support/collections/groups.js';
 
 /** All the messages of one sender in one round. A cell draws them together. */
 export type Broadcast = Pick<MessageSlot, 'from' | 'round'>;
@@ -13,52 +12,30 @@ export interface VisibleCell {
   readonly changes: readonly LinkChange[];
   /** Whether those changes are meant as one link, and not as a ≈. */
   readonly isLink: boolean;
-  /** What the words about the step rely on. Both of its cells draw these. */
+  /** What the words about the step rely on. */
   readonly explained: readonly Broadcast[];
 }
 
 /**
- * Chooses the messages for each cell of a row. A cell draws the broadcasts that fail in it, and
- * those that its step has restored. A process that stays silent is just a cross. If a round has
- * only one such sender in the whole row, every cell draws it, so that only real changes stand out.
- * @param row undefined stands for a blank, on which nothing may depend
- * @param shared further broadcasts for every cell
+ * Chooses the broadcasts that every cell of a row draws, so that an arrow differs between two cells
+ * only if the executions do. These are the broadcasts that fail in a cell, that a link changes, or
+ * that explain a step. A process that stays silent is just a cross.
+ * @param cells the row without its blanks, on which nothing may depend
+ * @param planned further broadcasts to draw
  */
 export function drawnSenders(
-  row: readonly (VisibleCell | undefined)[],
-  shared: readonly Broadcast[],
-): readonly BroadcastSet[] {
-  const changed = row.map((it) => new BroadcastSet((it?.changes ?? []).flatMap(broadcastsOf)));
-  const changing = new BroadcastSet(changed.flatMap((it) => it.all));
-  const failing = row.map((cell) =>
-    cell
-      ? failingIn(cell.execution).filter((it) => changing.has(it) || !isSilent(cell.execution, it))
-      : [],
+  cells: readonly VisibleCell[],
+  planned: readonly Broadcast[],
+): BroadcastSet {
+  const changing = new BroadcastSet(cells.flatMap(({ changes }) => changes.flatMap(broadcastsOf)));
+  const failing = cells.flatMap(({ execution }) =>
+    failingIn(execution).filter((it) => changing.has(it) || !isSilent(execution, it)),
   );
-  const byRound = groupBy(new BroadcastSet(failing.flat()).all, (it) => it.round);
-  const alone = [...byRound.values()].filter((it) => it.length === 1).flat();
-  return failing.map((own, i) => {
-    const restored = [
-      ...(failing[i - 1] ?? []).filter((it) => changed[i]!.has(it)),
-      ...linkMessages(row[i]),
-    ];
-    const after = row[i + 1];
-    // A sender that has crashed in an earlier round has no arrows that could be drawn as lost.
-    const vanishing = linkMessages(after).filter(
-      (it) => crashRound(after!.execution, it.from) < it.round,
-    );
-    const explained = [row[i], after].flatMap((it) => it?.explained ?? []);
-    const busy = new Set([...own, ...restored].map((it) => it.round));
-    // A round that is still empty shows the messages that the next step loses.
-    const next = (failing[i + 1] ?? []).filter(
-      (it) => changed[i + 1]!.has(it) && !busy.has(it.round),
-    );
-    return new BroadcastSet([own, restored, vanishing, explained, next, alone, shared].flat());
-  });
-}
-
-function linkMessages(cell: VisibleCell | undefined): readonly Broadcast[] {
-  return cell?.isLink ? cell.changes.flatMap(messagesOf) : [];
+  const linked = cells.flatMap(({ isLink, changes }) =>
+    isLink ? changes.flatMap(messagesOf) : [],
+  );
+  const explained = cells.flatMap((cell) => cell.explained);
+  return new BroadcastSet([...failing, ...linked, ...explained, ...planned]);
 }
 
 export class BroadcastSet {
@@ -95,7 +72,7 @@ function broadcastsOf(change: LinkChange): readonly Broadcast[] {
 }
 
 /** Whether the sender crashes before it reaches any running process. */
-function isSilent(execution: Execution, { from, round }: Broadcast): boolean {
+export function isSilent(execution: Execution, { from, round }: Broadcast): boolean {
   const crash = execution.crashes.find((it) => it.process === from && it.round === round);
   return crash?.reaches.every((to) => crashRound(execution, to) <= round) ?? false;
 }

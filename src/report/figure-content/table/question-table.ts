@@ -66,7 +66,8 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const caption = isCarried ? (decided.conclusion ?? OUTLOOK) : undefined;
   const content = { title: usual.title, lead, caption, steps, rows: [shown.row] };
   const table = excerptTable(excerpt, content, unmarked);
-  const elsewhere = options.solution ? yield* chainTable(excerpt, withoutBlanks(options)) : usual;
+  const filledIn = { ...withoutBlanks(options), solvedIndices: options.blankIndices };
+  const elsewhere = options.solution ? yield* chainTable(excerpt, filledIn) : usual;
   return {
     ...table,
     notes: [...table.notes, ...shown.notes],
@@ -104,7 +105,9 @@ function solved(
 ): { readonly row: TableRow; readonly notes: readonly string[] } {
   const notes: string[] = [];
   const cells = question.cells.map((cell, i): TableCell => {
-    const filled = cell.isAnswer ? withExecution(cell) : cell;
+    // A given cell also draws the senders that fail only in an answer.
+    const { diagram } = cell.solution ?? cell;
+    const filled = cell.isAnswer ? withExecution(cell) : { ...cell, diagram };
     if (cell.relation?.kind !== 'asked') {
       return filled;
     }

@@ -47,7 +47,8 @@ export function* stageRows(
 
   const isOneRow = isPlain || isShort(model, steps.length);
   const fixedSpans = isOneRow ? [{ start: 0, end: steps.length - 1 }] : turnSpans(excerpt);
-  const spans = fixedSpans ?? filledSpans(excerpt, usualCapacity(model.rounds));
+  const askedIndices = options.blankIndices ?? options.solvedIndices;
+  const spans = fixedSpans ?? filledSpans(excerpt, usualCapacity(model.rounds), askedIndices);
   const rows: TableRow[] = [];
   for (const span of spans) {
     rows.push(rowOf(span));
@@ -59,7 +60,7 @@ export function* stageRows(
 
   // This chain may be cut anywhere, so a narrow layout can ask for shorter rows.
   const rowsByCapacity = new LazyList(usualCapacity(model.rounds), (capacity) =>
-    filledSpans(excerpt, capacity).map(rowOf),
+    filledSpans(excerpt, capacity, askedIndices).map(rowOf),
   );
   return { rows, rowsWithin: (capacity) => rowsByCapacity.at(capacity) };
 }

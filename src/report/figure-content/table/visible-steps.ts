@@ -8,7 +8,6 @@ import {
   linkReason,
   messagesOf,
 } from '../../../similarity/link/link-reason.js';
-import { itemAt } from '../../../support/collections/item-at.js';
 import { hides, isBlank } from '../hidden-parts.js';
 import {
   type Broadcast,
@@ -23,7 +22,7 @@ import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 export interface VisibleStep extends PlannedStep {
   /** How it differs from the previous execution. Undefined if there is none, or either is blank. */
   readonly difference: VisibleDifference | undefined;
-  /** The broadcasts that its cell draws. */
+  /** The broadcasts that its cell draws, which are the same in the whole row. */
   readonly senders: BroadcastSet;
 }
 
@@ -37,8 +36,8 @@ export interface VisibleDifference {
 type ComparedStep = Omit<VisibleStep, 'senders'>;
 
 /**
- * Compares the consecutive executions of a row, and chooses the messages that each one draws. A
- * blank execution is never compared, so no mark and no choice of messages can give it away.
+ * Compares the consecutive executions of a row, and chooses the messages that they draw. A blank
+ * execution is never compared, so no mark and no choice of messages can give it away.
  */
 export function visibleSteps(
   row: PlannedRow,
@@ -50,12 +49,12 @@ export function visibleSteps(
     difference: differenceBetween(row.steps[i - 1], step, model, options),
   }));
 
-  const cells = steps.map((step) =>
-    isBlank(step.index, options) ? undefined : visibleCell(step, row.role),
-  );
-  const chosen = drawnSenders(cells, sharedSenders(row, model, options));
+  const cells = steps
+    .filter((step) => !isBlank(step.index, options))
+    .map((step) => visibleCell(step, row.role));
+  const senders = drawnSenders(cells, plannedSenders(row, model, options));
 
-  return steps.map((step, i) => ({ ...step, senders: itemAt(chosen, i) }));
+  return steps.map((step) => ({ ...step, senders }));
 }
 
 function differenceBetween(
@@ -117,8 +116,8 @@ function isRelay(message: MessageSlot, changes: readonly LinkChange[]): boolean 
   return message.round > 1 && !new BroadcastSet(changes.flatMap(messagesOf)).has(message);
 }
 
-/** Returns the broadcasts that every cell of the row draws. */
-function sharedSenders(
+/** Returns the broadcasts that the row draws even if their senders are silent or do not fail. */
+function plannedSenders(
   { steps, senders = [] }: PlannedRow,
   { rounds }: Model,
   options: TableOptions,
