@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { slowTest } from '../../law.js';
 import { graded } from './graded.js';
@@ -72,3 +73,19 @@ slowTest.each([
     expect(open).toBeGreaterThan(0);
   },
 );
+
+// A printed sheet needs its key, so a change of these exercises requires a new edition.
+slowTest.each([
+  [1, '11300bcefe68'],
+  [2, '11300bcefe68'],
+  [3, '31dd6184ef67'],
+  [4, '16909b77c38a'],
+])('edition %i keeps its answers for 20 seeds', async (edition, digest) => {
+  const hash = createHash('sha256');
+  for (let seed = 1; seed <= 20; seed++) {
+    const sheet = `-n 4 -f 2 --seed ${seed} --edition ${edition}`;
+    const { stdout } = await graded({}, `worksheet ${sheet} --solution --format form`);
+    hash.update(stdout.replace(/#.*|\s/g, ''));
+  }
+  expect(hash.digest('hex').slice(0, 12)).toBe(digest);
+});

@@ -38,7 +38,7 @@ test('a student who ignores relaying accepts every link of the mistake on a defa
     const claimed = [...mistake.chain!.form.matchAll(/^~p(\d)/gm)].map((it) => Number(it[1]));
     const verdicts = (viewOf: ViewOf) =>
       witnessesIn(mistake, 2, viewOf).map((witnesses, i) => witnesses.includes(claimed[i]!));
-    expect(verdicts(naiveView)).toEqual([true, true, true]);
+    expect(verdicts(naiveView)).toEqual([true, true, true, true]);
     expect(verdicts(nestedView).filter((isValid) => !isValid)).toHaveLength(1);
   }
 });
