@@ -1,6 +1,7 @@
 import {
   type ChainTable,
   fitsBox,
+  sentenceOf,
   type TableCell,
   type TableRow,
   tableWords,
@@ -21,13 +22,13 @@ import { tableRow } from './table-row.js';
 export const MAX_QUESTION_EXECUTIONS = 16;
 
 const LINK_RULE =
-  'Then each link ∼ preserves the decision, because its witness cannot distinguish the two ' +
-  'executions.';
+  'Then each link ∼ preserves the decision, because its witness is correct and has the same view ' +
+  'on both sides.';
 
 /** Concludes a chain that stops short of the contradiction. */
 const OUTLOOK =
-  'If further links lead to an execution in which validity requires another decision, then no ' +
-  'such algorithm exists.';
+  'Beyond this task: if further links lead to an execution in which validity requires another ' +
+  'decision, then no such algorithm exists.';
 
 /**
  * Builds a chain with blanks to fill in with a pen, or its solution. It has the cells of a paper
@@ -70,7 +71,9 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const elsewhere = options.solution ? yield* chainTable(excerpt, filledIn) : usual;
   return {
     ...table,
-    notes: [...table.notes, ...shown.notes],
+    // Students must know which messages are left out before they draw.
+    lead: [...table.lead, ...table.notes.map(sentenceOf)],
+    notes: shown.notes,
     hasLargeCells: true,
     scenes: elsewhere.scenes,
     inText: () => elsewhere,
