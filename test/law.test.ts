@@ -1,8 +1,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertLaw, premise } from './law.js';
+import { assertLaw, premise, rotated, shuffled } from './law.js';
 
 const FEW = { numRuns: 2, seed: 1 };
+
+test('any three consecutive cases cover three rotated variants', () => {
+  const variants = [7, 8, 9].flatMap((index) => rotated(['a', 'b', 'c'], index));
+  expect(new Set(variants)).toEqual(new Set('abc'));
+});
+
+test('shuffling changes the order of the cases, and keeps each of them whole', () => {
+  const cases = Array.from({ length: 30 }, (_, i) => [i]);
+  const mixed = shuffled(cases);
+  expect(mixed).not.toEqual(cases);
+  expect(mixed.toSorted((a, b) => Number(a) - Number(b))).toEqual(cases);
+});
 
 test('a law draws extra inputs until its premise is met', async () => {
   let count = 0;

@@ -6,7 +6,8 @@ const USUAL = 100;
 
 /*
  * There are three suites: `quick`, `ci` and `thorough`. `vitest.config.ts` chooses one. `draws`,
- * `sampled`, `slowTest`, `slowLaw`, `thoroughTest` and `largest` say how much of a test each runs.
+ * `sampled`, `rotated`, `slowTest`, `slowLaw`, `thoroughTest` and `largest` say how much of a test
+ * each runs.
  */
 export const IS_QUICK = process.env['SUITE'] === 'quick';
 export const IS_THOROUGH = process.env['SUITE'] === 'thorough';
@@ -16,6 +17,8 @@ const IS_MUTATION = process.env['SUITE'] === 'mutation';
 
 /** A sample has one generated case in this many. */
 const ONE_IN = IS_THOROUGH ? 1 : IS_QUICK ? 16 : 8;
+
+const SEED = Number(process.env['SEED'] ?? Math.floor(Math.random() * 2 ** 28));
 
 /** The number of random inputs to try, out of the `count` that the thorough suite tries. */
 export function draws(count: number): number {
@@ -29,9 +32,30 @@ export function draws(count: number): number {
  */
 export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
   if (IS_MUTATION) return cases;
-  const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
-  const first = seed % Math.min(ONE_IN, cases.length);
+  const first = SEED % Math.min(ONE_IN, cases.length);
   return cases.filter((_, i) => i % ONE_IN === first);
+}
+
+/**
+ * The cases in a random order. Shuffle a product of lists before you sample it, because an evenly
+ * spread sample may have the same item of the innermost list in every case.
+ */
+export function shuffled<Case>(cases: readonly Case[]): readonly Case[] {
+  const orders = fc.noBias(fc.shuffledSubarray([...cases], { minLength: cases.length }));
+  return fc.sample(orders, 1).flat(1) as Case[];
+}
+
+/**
+ * The variants, such as screen sizes, in which to try the case with this index. The thorough suite
+ * tries all of them. The other suites try one, and give the next case the next variant, so a run
+ * covers every case and every variant. The seed selects the pairs.
+ */
+export function rotated<const Variant>(
+  variants: readonly Variant[],
+  index: number,
+): readonly Variant[] {
+  if (IS_THOROUGH || IS_MUTATION) return variants;
+  return variants.filter((_, i) => i === (SEED + index) % variants.length);
 }
 
 const ignore = (): void => undefined;

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import {
@@ -10,7 +9,7 @@ import {
   javaScript,
   LANGUAGE,
 } from '../../../../../../../src/topics/algorithms/engine/runtime/language.js';
-import { sampled } from '../../../../../../law.js';
+import { sampled, shuffled } from '../../../../../../law.js';
 import { FUNCTIONS, isBroken, type Program } from './attacks.js';
 import { mutantsOf } from './mutations.js';
 import { MEMBERS, PROTOCOLS, type Protocol } from './protocols.js';
@@ -80,8 +79,7 @@ test.each(sampled(CASES))(
     const mutants = mutantsOf(protocol.source);
     const broken = mutants.filter((it) => isBroken(protocol, compiled(helpers + it), ATTACKS));
     // With the same offset that chose the case, most pairs would be in no commit's sample.
-    const [shuffled] = fc.sample(fc.shuffledSubarray(broken, { minLength: broken.length }), 1);
-    const tested = sampled(shuffled!);
+    const tested = sampled(shuffled(broken));
     const verdicts = tested.map((it) => verdictOn(protocol, compiled(helpers + it)));
     expect(broken.length).toBeGreaterThan(mutants.length / 4);
     expect(tested.filter((_, i) => verdicts[i] === 'unconditional')).toEqual([]);
