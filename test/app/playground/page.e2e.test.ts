@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { afterAll, afterEach, expect, test } from 'vitest';
 import { formatSession, type Session } from '../../../src/app/playground/session.js';
 import { sharedChromium, Visit } from '../../explorer/browser/chromium.js';
 import {
@@ -25,6 +25,35 @@ async function open(session?: Session, options = {}): Promise<Visit> {
   await answered(visit);
   return visit;
 }
+
+let shared: Visit | undefined;
+
+/**
+ * Follows a link to a session in a page that tests share, because loading the playground takes
+ * longer than most tests. Use `open` for a test of loading, of storage or of the window.
+ */
+async function follow(session: Session): Promise<Visit> {
+  if (shared === undefined) {
+    shared = await open(session);
+    chromium.visits.pop();
+    return shared;
+  }
+  // Assigning to `location.hash` would fire no event if the previous test had the same session.
+  await shared.page.evaluate((hash) => {
+    history.replaceState(undefined, '', `#${hash}`);
+    dispatchEvent(new Event('hashchange'));
+  }, formatSession(session));
+  await answered(shared);
+  return shared;
+}
+
+afterEach(({ task }) => {
+  const visit = shared;
+  // A page in which a test has failed could be in any state.
+  if (task.result?.state === 'fail') shared = undefined;
+  expect(visit?.complaints.splice(0) ?? []).toEqual([]);
+});
+afterAll(() => shared?.expectQuiet());
 
 /** Waits until the result belongs to the current input. */
 async function answered({ page }: Visit): Promise<void> {
@@ -88,13 +117,13 @@ const LOOPS = `export default {
 
 test('stops an algorithm that loops forever and names the function that hung', async () => {
   const line = 'refute ./mine.js -n 3 -f 1 --timeout 1';
-  const visit = await open({ line, files: { 'mine.js': LOOPS } });
+  const visit = await follow({ line, files: { 'mine.js': LOOPS } });
   expect(await visit.text('.result pre')).toContain('algorithm.time');
   expect(await visit.text('.result pre')).toContain('receive');
 });
 
 test('points to the documentation site when asked to run Python', async () => {
-  const visit = await open({ line: 'refute mine.py -n 3 -f 1', files: { 'mine.py': 'pass' } });
+  const visit = await follow({ line: 'refute mine.py -n 3 -f 1', files: { 'mine.py': 'pass' } });
   expect(await visit.text('.result pre')).toContain('the playground on the documentation site');
 });
 
@@ -155,7 +184,7 @@ test('links can be tapped on a phone, and each slip gets a hint', async () => {
 });
 
 test('a half-typed line keeps the diagram', async () => {
-  const visit = await open(chain(UNFINISHED));
+  const visit = await follow(chain(UNFINISHED));
   await append(visit, '~p2 000 p0');
   await hasStatus(visit, 'Error');
   expect(await visit.text('.builder dd')).toBe('000 p0@1-p2');
@@ -170,7 +199,7 @@ test.each([
   ['a.chain', UNFINISHED],
   ['a.proof', PROOF],
 ])('editing in the explorer returns to the playground’s document %s', async (name, text) => {
-  const visit = await open({ line: `check ${name}`, files: { [name]: text } });
+  const visit = await follow({ line: `check ${name}`, files: { [name]: text } });
   await visit.click('Explore');
   await visit.page.frameLocator('iframe').locator('[href="#edit"]').dispatchEvent('click');
   await visit.page.locator('dialog').waitFor({ state: 'hidden' });
@@ -234,13 +263,13 @@ test.each([
   ['a syntax error', 'send: (own) => own own', 'algorithm.unloadable'],
   ['an exception', 'send: (own) => own.a.b', 'algorithm.threw'],
 ])('marks the line of %s in JavaScript', async (_name, line, fault) => {
-  const visit = await open(mine(MINE.replace('send: (own) => own', line)));
+  const visit = await follow(mine(MINE.replace('send: (own) => own', line)));
   expect(await visit.text('.cm-line:has(.cm-lintRange-error)')).toContain(line);
   expect(await visit.text('.report')).toMatch(new RegExp(`^mine.js:5:\\d+: ${fault}`));
 });
 
 test('opens a file in the tab for its kind, whatever tab is shown', async () => {
-  const visit = await open();
+  const visit = await follow(chain(UNFINISHED));
   const file = { name: 'my king.js', mimeType: 'text/plain', buffer: Buffer.from(MINE) };
   await visit.page.locator('[type=file]').setInputFiles(file);
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
@@ -279,7 +308,7 @@ thoroughTest('the editor autocompletes words, and survives a tab switch while ty
 });
 
 test('the errors of one tab are not listed in the next', async () => {
-  const visit = await open(mine('export default own own'));
+  const visit = await follow(mine('export default own own'));
   expect(await remarks(visit)).toHaveLength(1);
   const listed = await visit.page.getByRole('button', { name: 'Proof' }).evaluate((tab) => {
     (tab as HTMLElement).click();
@@ -289,7 +318,7 @@ test('the errors of one tab are not listed in the next', async () => {
 });
 
 test('choosing a problem in the menus updates the command, verdict and diagram', async () => {
-  const visit = await open({ line: 'solve -n 3 -f 1', files: {} });
+  const visit = await follow({ line: 'solve -n 3 -f 1', files: {} });
   const { page } = visit;
   const line = () => page.getByLabel('Command line').inputValue();
   const before = await visit.text('.picture svg');
@@ -321,7 +350,7 @@ thoroughTest('a long search shows its progress, and can be stopped', async () =>
 
 test('Stop ends a loop that is running, and labels the result of the earlier code', async () => {
   const line = 'refute ./mine.js -n 3 -f 1 --timeout 600';
-  const visit = await open({ ...mine(MINE), line });
+  const visit = await follow({ ...mine(MINE), line });
   const { page } = visit;
   await page.locator('.cm-content').focus();
   await visit.press('Control+A');
@@ -339,7 +368,7 @@ test('Stop ends a loop that is running, and labels the result of the earlier cod
 
 test('an unfinished proof is only valid so far, and its figure can be saved', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n' };
-  const visit = await open({ line: 'check mine.chain', files });
+  const visit = await follow({ line: 'check mine.chain', files });
   expect(await visit.text('.verdict.open')).toBe('Valid so far');
   expect(await visit.text('.missing')).toBe('For a proof, continue from 000 p0@1-p2 to 111.');
   expect(await visit.violations()).toEqual([]);
@@ -349,12 +378,12 @@ test('an unfinished proof is only valid so far, and its figure can be saved', as
 
 test('an unfinished chain gets each next line on request', async () => {
   const files = { 'mine.chain': SILENT };
-  await expectLinesOnRequest(await open({ line: 'check mine.chain', files }));
+  await expectLinesOnRequest(await follow({ line: 'check mine.chain', files }));
 });
 
 test('with few hints, an unfinished chain has no goals', async () => {
   const files = { 'mine.chain': SILENT };
-  const visit = await open({ line: 'check mine.chain --hints few', files });
+  const visit = await follow({ line: 'check mine.chain --hints few', files });
   expect(await visit.text('.verdict.open')).toBe('Valid so far');
   expect(await visit.page.locator('.goals').isVisible()).toBe(false);
 });
@@ -461,7 +490,7 @@ A_{k,j} ~ A_{k,j+1}
 `;
 
 test('the board shows a statement’s false instance, or else one at the cursor', async () => {
-  const visit = await open({ line: 'check a.chain', files: { 'a.chain': STATEMENTS } });
+  const visit = await follow({ line: 'check a.chain', files: { 'a.chain': STATEMENTS } });
   await visit.sees('has 16 instances, with k = 0');
   expect(await visit.text('.builder dd')).toMatch(/^A_\{1,(\d)\} ~ A_\{1,\d\}$/);
   expect(await visit.text('.builder .board')).toContain('p3');

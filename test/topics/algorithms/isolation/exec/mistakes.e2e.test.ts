@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { sameview } from '../../../../app/cli/sameview.js';
 import { sharedFolder } from '../../../../folder.js';
 import { posixTest } from '../../../../law.js';
+import { searchInTestProcess } from '../in-test-process.js';
 import { floodset, inShell, refuteProgram } from './commands.js';
 
 const folder = sharedFolder();
@@ -88,43 +89,47 @@ posixTest.each([
   expect(exit).toBe(2);
 });
 
-test('the search merges the states that a program prints, and says it trusts them', async () => {
-  const { output } = await refuteProgram(floodset('state'), '-n 3 -f 1 --why');
-  expect(output).toMatch(/^proven: [\s\S]*its printed state is complete/);
-  const unmerged = await refuteProgram(floodset(''), '-n 3 -f 1 --why');
-  const statesIn = (text: string) => Number(/merged into (\d+) states/.exec(text)?.[1]);
-  expect(statesIn(output)).toBeLessThan(statesIn(unmerged.output));
-});
+describe('printed states and problems', () => {
+  searchInTestProcess();
 
-test('a wrong program that prints only part of its state gets an error, not a proof', async () => {
-  expect((await refuteProgram(floodset('hidden'))).output).toMatch(/^refuted: /);
-  const { exit, output } = await refuteProgram(floodset('hidden state'));
-  expect(output).toMatch(/the printed state is incomplete[\s\S]*reset .*\| round 2.*\n.*reset /);
-  expect(exit).toBe(2);
-});
+  test('the search merges the states that a program prints, and says it trusts them', async () => {
+    const { output } = await refuteProgram(floodset('state'), '-n 3 -f 1 --why');
+    expect(output).toMatch(/^proven: [\s\S]*its printed state is complete/);
+    const unmerged = await refuteProgram(floodset(''), '-n 3 -f 1 --why');
+    const statesIn = (text: string) => Number(/merged into (\d+) states/.exec(text)?.[1]);
+    expect(statesIn(output)).toBeLessThan(statesIn(unmerged.output));
+  });
 
-test.each(['', ' --exhaustive', ' --random --seed 1'])(
-  'a correct program that prints only part of its state is not refuted (-n 3 -f 1%s)',
-  async (method) => {
-    const { exit, output } = await refuteProgram(floodset('silent'), `-n 3 -f 1${method}`);
-    expect(output).toContain('the printed state is incomplete');
+  test('a wrong program that prints only part of its state gets an error, not a proof', async () => {
+    expect((await refuteProgram(floodset('hidden'))).output).toMatch(/^refuted: /);
+    const { exit, output } = await refuteProgram(floodset('hidden state'));
+    expect(output).toMatch(/the printed state is incomplete[\s\S]*reset .*\| round 2.*\n.*reset /);
     expect(exit).toBe(2);
-  },
-);
+  });
 
-test('"valence" says that it trusts printed states, and rejects incomplete ones', async () => {
-  const valence = (it: string) => sameview(['valence', '--exec', floodset(it), '-n3', '-f1']);
-  expect((await valence('state')).stdout).toMatch(/011[\s\S]*its printed state is complete/);
-  for (const it of ['hidden state', 'silent'])
-    expect((await valence(it)).stderr).toContain('the printed state is incomplete');
-});
+  test.each(['', ' --exhaustive', ' --random --seed 1'])(
+    'a correct program that prints only part of its state is not refuted (-n 3 -f 1%s)',
+    async (method) => {
+      const { exit, output } = await refuteProgram(floodset('silent'), `-n 3 -f 1${method}`);
+      expect(output).toContain('the printed state is incomplete');
+      expect(exit).toBe(2);
+    },
+  );
 
-test('a program is told the k of k-set agreement only if its first line asks for it', async () => {
-  const roundsOf = async (it: string) => {
-    const { output } = await refuteProgram(floodset(it), '-n 2 -f 2 --agreement 2 --json');
-    return JSON.parse(output).model.rounds;
-  };
-  expect([await roundsOf('problem state'), await roundsOf('state')]).toEqual([2, 3]);
+  test('"valence" says that it trusts printed states, and rejects incomplete ones', async () => {
+    const valence = (it: string) => sameview(['valence', '--exec', floodset(it), '-n3', '-f1']);
+    expect((await valence('state')).stdout).toMatch(/011[\s\S]*its printed state is complete/);
+    for (const it of ['hidden state', 'silent'])
+      expect((await valence(it)).stderr).toContain('the printed state is incomplete');
+  });
+
+  test('a program is told the k of k-set agreement only if its first line asks for it', async () => {
+    const roundsOf = async (it: string) => {
+      const { output } = await refuteProgram(floodset(it), '-n 2 -f 2 --agreement 2 --json');
+      return JSON.parse(output).model.rounds;
+    };
+    expect([await roundsOf('problem state'), await roundsOf('state')]).toEqual([2, 3]);
+  });
 });
 
 posixTest('the "Reproduce" line reproduces the violation', async () => {
