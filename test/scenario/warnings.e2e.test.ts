@@ -5,6 +5,7 @@ import { check } from '../../src/index.js';
 import type { Warning } from '../../src/report/warning.js';
 import { sameview } from '../app/cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { sampled } from '../law.js';
 import { NO_FIXES } from '../proof/fix/no-fixes.js';
 import { shareScenarioWorker } from './shared-worker.js';
 
@@ -37,7 +38,10 @@ test.each(Object.entries(PROOFS))(
     scenario(`${name}/minimal`, 'check ../p.chain');
     await sameview(['new', 'scenario', `${folder}/${name}/recorded`, '--', 'check', path]);
     const lines = text.split('\n').filter((it) => /^[^#]/.test(it));
-    const damaged = lines.flatMap((_, i) => [lines.toSpliced(i, 1), lines.slice(0, i)]);
+    const damaged = [
+      ...sampled(lines.map((_, i) => lines.toSpliced(i, 1))),
+      ...sampled(lines.map((_, i) => lines.slice(0, i))),
+    ];
     for (const stdin of [lines, ...damaged].map((it) => `${it.join('\n')}\n${NO_FIXES}\n`)) {
       write(`${name}/p.chain`, stdin);
       const isProof = (await sameview('check - --claim bound', { stdin })).exit === 0;

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { FORMATS } from '../../../src/support/input/format.js';
 import { openInput } from '../../../src/support/input/input.js';
 import { ROOT } from '../../folder.js';
+import { rotated } from '../../law.js';
 import { CASES } from '../../rejects/cases.js';
 import { SAMPLES } from '../../topics/rollback-recovery/format/log/samples.js';
 import { sameview } from './sameview.js';
@@ -39,31 +40,34 @@ async function answer(text: string, file: string) {
   return sameview(`${command} -`, { stdin });
 }
 
-async function expectSameAnswers(original: string, file: string): Promise<void> {
+async function expectSameAnswers(original: string, file: string, index: number): Promise<void> {
   const text = original.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   const expected = await answer(text, file);
-  for (const [name, variant] of Object.entries(VARIANTS))
+  for (const [name, variant] of rotated(Object.entries(VARIANTS), index))
     expect({ name, ...(await answer(variant(text), file)) }).toEqual({ name, ...expected });
 }
 
 describe.each(inputs)('every file in $folder', ({ folder, files }) => {
   test.each(files)('%s gives the same output with any line endings', async (file) => {
-    await expectSameAnswers(readFileSync(`${ROOT}${folder}/${file}`, 'utf8'), file);
+    await expectSameAnswers(
+      readFileSync(`${ROOT}${folder}/${file}`, 'utf8'),
+      file,
+      files.indexOf(file),
+    );
   });
 });
 
 /** With a NUL, a text is in UTF-16, where a line ends with two bytes. */
 const isPlain = ({ bytes }: (typeof CASES)[number]) => isUtf8(bytes) && !bytes.includes(0);
 
-test.each(CASES.filter(isPlain))(
-  'a chain gives the same output with any line endings: $title',
-  async ({ bytes }) => {
-    await expectSameAnswers(bytes.toString(), 'a.chain');
-  },
-);
+const CHAINS = CASES.filter(isPlain);
 
-test.each(SAMPLES)('a log gives the same output with any line endings: $name', async ({ log }) => {
-  await expectSameAnswers(log, 'a.log');
+test.each(CHAINS)('a chain gives the same output with any line endings: $title', async (chain) => {
+  await expectSameAnswers(chain.bytes.toString(), 'a.chain', CHAINS.indexOf(chain));
+});
+
+test.each(SAMPLES)('a log gives the same output with any line endings: $name', async (sample) => {
+  await expectSameAnswers(sample.log, 'a.log', SAMPLES.indexOf(sample));
 });
 
 test('checkpoints in a vector-clock log are found with LF, CR LF and CR endings', async () => {

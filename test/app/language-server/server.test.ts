@@ -13,7 +13,7 @@ import { lyingProof } from '../../../src/proof/byzantine/construction.js';
 import { formatWindows } from '../../../src/proof/byzantine/format.js';
 import { textbookProof } from '../../../src/proof/lemmas/textbook.js';
 import { PROGRAM, ROOT, sharedFolder } from '../../folder.js';
-import { slowTest } from '../../law.js';
+import { IS_THOROUGH, slowTest } from '../../law.js';
 import { sameview } from '../cli/sameview.js';
 import { Editor, type RunningServer } from './editor.js';
 
@@ -107,11 +107,12 @@ test.concurrent('exits when its standard input is closed', async () => {
 });
 
 slowTest('applying the quick fixes for wrong witnesses makes every link valid', async () => {
-  const { stdout: chain } = await sameview('generate -n 4 -f 2 --count 40 --no-names');
+  const count = IS_THOROUGH ? 40 : 12;
+  const { stdout: chain } = await sameview(`generate -n 4 -f 2 --count ${count} --no-names`);
   const editor = await Editor.open('answer.chain');
   const wrong = chain.replace(/~p\d/g, '~p0').split('\n');
   const diagnostics = await editor.write(wrong.join('\n'));
-  expect(diagnostics.length).toBeGreaterThan(20);
+  expect(diagnostics.length).toBeGreaterThan(count / 2);
   for (const { range } of diagnostics.toReversed()) {
     const { line, character } = range.start;
     const [action] = await editor.askAt<CodeAction[]>('codeAction', line, character);

@@ -5,7 +5,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law, premise, slowTest } from '../../law.js';
+import { draws, law, premise, rotated, slowTest } from '../../law.js';
 import { judge, type Step } from '../../oracle/judge.js';
 
 const REPORTERS = ['human', 'json', 'github', 'sarif', 'junit', 'gradescope'];
@@ -171,11 +171,15 @@ const MODELS = FAILURES.flatMap((failures) => SIZES.map(([n, f]) => ({ failures,
   ({ failures, n }) => failures !== 'message-loss' || n < 4,
 );
 
+const FORMATS = ['chain', 'json', 'ndjson', 'proof', 'proof-json'];
+
 slowTest.each(MODELS)(
   'for $failures with n=$n and f=$f, exactly the proofs with all the rounds are verified',
   async ({ failures, n, f }) => {
     const size = `-n ${n} -f ${f} --failures ${failures}`;
-    for (const format of ['chain', 'json', 'ndjson', 'proof', 'proof-json']) {
+    // The smaller sizes try every format.
+    const formats = n < 4 ? FORMATS : rotated(FORMATS, FAILURES.indexOf(failures));
+    for (const format of formats) {
       const proofs = await wholeProofs(`${size} --format ${format}`, f);
       const hasLemmas = format.startsWith('proof');
       expect(proofs.length > 0 || hasLemmas).toBe(true);

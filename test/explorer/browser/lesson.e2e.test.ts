@@ -2,6 +2,7 @@ import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
 import { BONUS, SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { rotated } from '../../law.js';
 import { sharedChromium } from './chromium.js';
 
 const chromium = sharedChromium();
@@ -140,20 +141,26 @@ test.each([
       viewport,
       reducedMotion: 'reduce',
     });
-    for (const scene of SCENES) {
+    const expectAccessible = async (name: string, index: number) => {
+      expect(await visit.overflow(), name).toBe(0);
+      if (rotated(['light', 'dark'], index).includes(colorScheme))
+        expect(await visit.violations(), name).toEqual([]);
+    };
+    for (const [i, scene] of SCENES.entries()) {
       if ('model' in scene) await visit.press('s');
-      expect([await visit.violations(), await visit.overflow()], scene.name).toEqual([[], 0]);
+      await expectAccessible(scene.name, i);
       await visit.press('ArrowRight');
     }
-    for (const [place, selector] of [
+    const places = [
       ['generals', '.both'],
       ['crashes-3', '[data-stop="goal"] .map'],
       ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.relation.similar'],
       ['contradiction&trick=&contradiction=15-done', '.contradiction'],
-    ] as const) {
+    ] as const;
+    for (const [i, [place, selector]] of places.entries()) {
       await visit.page.goto(visit.page.url().replace(/#.*/, `#lesson=${place}`));
       await visit.page.locator(selector).waitFor();
-      expect([await visit.violations(), await visit.overflow()], place).toEqual([[], 0]);
+      await expectAccessible(place, i);
     }
   },
 );

@@ -17,7 +17,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import type { ProofLevel } from '../../../src/proof/levels/level.js';
 import { impossibility } from '../../../src/report/chain/conclusion.js';
 import { PLAIN } from '../../../src/report/style.js';
-import { draws, law, sampled } from '../../law.js';
+import { draws, IS_THOROUGH, law, rotated, sampled } from '../../law.js';
 
 const SIZE = { columns: 80, rows: 24 };
 
@@ -97,17 +97,21 @@ test.each([
   const displays = [undefined, ...Array(n).keys()].flatMap((process) =>
     [false, true].map((hasExtraRound) => ({ process, hasExtraRound })),
   );
-  for (const level of [start.level, ...sampled([...levelsIn(start.level)])])
-    for (const display of [
+  for (const [i, level] of [start.level, ...sampled([...levelsIn(start.level)])].entries()) {
+    const all = [
       ...displays.filter((it) => level.isLink || !it.hasExtraRound),
       { showsHelp: true },
-    ]) {
+    ];
+    for (const display of level === start.level ? all : rotated(all, i)) {
       const screen = screenOf({ ...start, level, ...display }, SIZE, PLAIN).join('\n');
       if (screen.includes('There is more')) expect.fail(screen);
     }
+  }
 });
 
-law([fc.integer({ min: 30, max: 90 }), fc.integer({ min: 10, max: 22 })], { numRuns: draws(80) })(
+law([fc.integer({ min: 30, max: 90 }), fc.integer({ min: 10, max: 22 })], {
+  numRuns: draws(IS_THOROUGH ? 80 : 24),
+})(
   'a step that is too large says so, and scrolling reaches both ends of every line',
   (columns, rows) => {
     const size = { columns, rows };

@@ -4,7 +4,7 @@ import { formatExecution } from '../../../src/model/notation/notation.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { type Plan, type PlanSign, type PlanStep, planOf } from '../../../src/proof/plan/plan.js';
 import { argumentPicture } from '../../../src/report/figure-content/table/argument-picture.js';
-import { draws, law } from '../../law.js';
+import { draws, IS_THOROUGH, law } from '../../law.js';
 import { isCorrect, isDelivered, isUp, nestedView } from '../../oracle/views.js';
 import { chainOf, type VariedProof, variedProof, variedProofs } from './varied-proofs.js';
 
@@ -160,7 +160,7 @@ function expectTrueWords(
   expect(words.includes('input')).toBe(a.inputs.join() !== b.inputs.join());
 }
 
-law([variedProofs], { numRuns: draws(400) })(
+law([variedProofs], { numRuns: draws(IS_THOROUGH ? 400 : 160) })(
   'each sign in the figure of a plan is true',
   ({ model, executions }) => {
     const plan = planOf(new ProofLevel(chainOf(model, executions)));

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { briefExecution } from '../../../src/model/notation/notation.js';
 import { judgeChain, judgeSketch, readChain } from '../../../src/proof/check/library.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { slowTest } from '../../law.js';
+import { largest, slowTest } from '../../law.js';
 import { NO_FIXES } from '../fix/no-fixes.js';
 import { outcomeOf } from './outcome.js';
 
@@ -250,9 +250,14 @@ slowTest.each([
   ['instances', 'n=90 f=1\nα_j^i ≈ α_k^i', /^undecided.* 1,000,000 executions/],
   [
     'the size of instances, of which the first and the last are small',
-    'n=2 f=2 rounds=500 failures=message-loss\n00 p0/k..l ~ 00 p0/k..l',
+    'n=41 f=40 rounds=200 failures=message-loss\n0^n p0/k..l ~ 0^n p0/k..l',
     /^undecided.* 1,000,000 executions/,
   ],
+  ...largest([
+    'the size of instances that have many rounds but few processes',
+    'n=2 f=2 rounds=500 failures=message-loss\n00 p0/k..l ~ 00 p0/k..l',
+    /^undecided.* 1,000,000 executions/,
+  ]),
 ] as const)('statements beyond the limit on %s are rejected', async (_, text, error) => {
   expect(await outcomeOf(text)).toMatch(error);
 });

@@ -194,7 +194,9 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, 
   }
 });
 
-slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, max: 900 })])(
+slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, max: 900 })], {
+  numRuns: draws(200),
+})(
   'a question has each blank once and no marks, and its solution has the same frames',
   (whole, picks, width) => {
     const excerpt = { ...whole, steps: whole.steps.slice(0, 16) };

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampled, shuffled } from '../../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const LINE = `grade 7 in ${SHEET}`;
@@ -51,7 +52,7 @@ const classes = UPLOADS.flatMap((a) => UPLOADS.flatMap((b) => UPLOADS.map((c) =>
 test.each(Object.keys(LAYOUTS))(
   'in the folder layout %s, nobody gets another’s work, and no correct answer gets a final 0',
   async (layout) => {
-    for (const it of classes) await expectFairGrades(layout, it);
+    for (const it of sampled(shuffled(classes))) await expectFairGrades(layout, it);
   },
 );
 

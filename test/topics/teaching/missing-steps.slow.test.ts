@@ -8,7 +8,7 @@ import { isSame } from '../../../src/model/notation/same-execution.js';
 import { stepsFrom } from '../../../src/similarity/chain/chain.js';
 import { constructedChain } from '../../../src/similarity/generate/construction.js';
 import { partialCredit } from '../../../src/topics/teaching/grading/partial-credit.js';
-import { draws, law } from '../../law.js';
+import { draws, law, sampled } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { isCorrect, nestedView } from '../../oracle/views.js';
 
@@ -187,7 +187,7 @@ test.each([sized(4, 1), sized(4, 2)])('prefixes are fair between any two ends fo
   const proof = proofOf(model).slice(0, 45);
   const isMilestone = (it: Execution) => it.crashes.length < 2;
   const places = [...proof.keys()].filter((i) => isMilestone(proof[i]!));
-  for (const from of places)
+  for (const from of sampled(places))
     for (const to of places.filter(
       (it) =>
         it > from &&

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/topics/teaching/texts/languages.js';
 import { EXERCISE_NAMES } from '../../../src/topics/teaching/worksheet.js';
+import { rotated } from '../../law.js';
 import { graded } from './graded.js';
 
 const ALL = `-n 3 --exercises ${EXERCISE_NAMES}`;
@@ -26,10 +27,11 @@ describe.each(Object.keys(LANGUAGES))('every exercise in the language %s', (lang
   const numberings = ['--first 1', '--first-process 1', '--first 1 --first-process 0', ''];
 
   test.each(
-    numberings.flatMap((it) => [
-      [it, ''],
-      [it, CUSTOM],
-    ]),
+    numberings.flatMap((numbering, i) =>
+      rotated(['', CUSTOM], i + Object.keys(LANGUAGES).indexOf(language)).map(
+        (names) => [numbering, names] as const,
+      ),
+    ),
   )('earns all points when solved and none when blank: %s %s', async (numbering, names) => {
     const write = `${sheet} ${numbering} ${names} --format form`;
     const files = {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rotated } from '../../../law.js';
 import { sharedChromium } from '../chromium.js';
 
 const chromium = sharedChromium();
@@ -39,7 +40,7 @@ function smallControls() {
     .map((it) => it.outerHTML.slice(0, 100));
 }
 
-test.each([1, 2, 3].flatMap((f) => (['desktop', 'phone'] as const).map((it) => [f, it] as const)))(
+test.each([1, 2, 3].flatMap((f) => rotated(['desktop', 'phone'], f).map((it) => [f, it] as const)))(
   'Next alone leads through the proof for f=%d on a %s',
   async (f, screen) => {
     const visit = await chromium.explore(`-n ${f + 2} -f ${f}`, { viewport: SCREENS[screen] });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
 import { ROOT, sharedFolder, writerIn } from '../../../folder.js';
-import { IS_THOROUGH, sampled } from '../../../law.js';
+import { IS_THOROUGH, rotated, sampled } from '../../../law.js';
 import { decisionsIn, everyFailing } from '../../../oracle/failures.js';
 import { tool } from '../../../tool.js';
 import { searchInTestProcess } from '../isolation/in-test-process.js';
@@ -108,7 +108,7 @@ test.for(CASES)(
       [write(`custom${i}.mjs`, `export default ${custom};\n`), '--property', 'any'],
     ];
     const options = `-n 3 -f 1 --failures ${failures} --problem trb --property integrity --json`;
-    for (const words of runs) {
+    for (const words of rotated(runs, i)) {
       const { stdout } = await sameview(['refute', ...words, ...options.split(' ')]);
       const { verdict, shrunk } = JSON.parse(stdout);
       expect([verdict, shrunk?.violation.property], words[0]).toEqual(

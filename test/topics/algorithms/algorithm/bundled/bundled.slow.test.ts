@@ -143,7 +143,7 @@ const BROADCAST = [
   ['dolev-strong', 5, 1, true, 'proven'],
   ['dolev-strong', 3, 1, false, 'refuted'],
   ['lenient-dolev-strong', 3, 1, true, 'refuted'],
-  ['lenient-dolev-strong', 7, 4, true, 'refuted'],
+  ...largest(['lenient-dolev-strong', 7, 4, true, 'refuted']),
 ] as const;
 
 test.each(BROADCAST)(

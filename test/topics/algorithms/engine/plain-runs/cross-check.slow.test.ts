@@ -10,6 +10,7 @@ import { guarded } from '../../../../../src/topics/algorithms/engine/runtime/gua
 import { refuteIsolated } from '../../../../../src/topics/algorithms/isolation/isolate.js';
 import { loadAlgorithm } from '../../../../../src/topics/algorithms/isolation/load/load.js';
 import { sharedFolder, writerIn } from '../../../../folder.js';
+import { IS_THOROUGH } from '../../../../law.js';
 import { x } from '../../../../notation.js';
 import { exhaustive } from '../../analyses/request.js';
 import { HIDDEN_STORES, loadedFrom } from '../runtime/module-state/stateful.js';
@@ -113,7 +114,7 @@ test.each([
     place: 'inline',
     decision: 'least + get(s)',
   });
-  expect(refute(algorithm, { n: 5, f: 2 })).toMatchObject({
+  expect(refute(algorithm, IS_THOROUGH ? { n: 5, f: 2 } : { n: 3, f: 1 })).toMatchObject({
     kind: 'proven',
     assumptions: expect.arrayContaining([{ kind: 'opaque', subject, detail }]),
   });

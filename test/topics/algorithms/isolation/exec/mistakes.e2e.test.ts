@@ -100,7 +100,7 @@ describe('printed states and problems', () => {
     expect(statesIn(output)).toBeLessThan(statesIn(unmerged.output));
   });
 
-  test('a wrong program that prints only part of its state gets an error, not a proof', async () => {
+  test('a wrong program that prints an incomplete state gets an error, not a proof', async () => {
     expect((await refuteProgram(floodset('hidden'))).output).toMatch(/^refuted: /);
     const { exit, output } = await refuteProgram(floodset('hidden state'));
     expect(output).toMatch(/the printed state is incomplete[\s\S]*reset .*\| round 2.*\n.*reset /);
@@ -123,7 +123,7 @@ describe('printed states and problems', () => {
       expect((await valence(it)).stderr).toContain('the printed state is incomplete');
   });
 
-  test('a program is told the k of k-set agreement only if its first line asks for it', async () => {
+  test('a program is told the k of k-set agreement only if its greeting asks for it', async () => {
     const roundsOf = async (it: string) => {
       const { output } = await refuteProgram(floodset(it), '-n 2 -f 2 --agreement 2 --json');
       return JSON.parse(output).model.rounds;

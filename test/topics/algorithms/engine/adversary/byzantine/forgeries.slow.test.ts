@@ -58,10 +58,10 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
   return 'refuted';
 }
 
-/** The first eight give both verdicts. In CI, each commit tries two more. */
+/** Three fixed seeds give both verdicts for each protocol. In CI, each commit tries two more. */
 const SEEDS = IS_THOROUGH
   ? [...Array(500).keys()]
-  : [...Array(8).keys(), ...fc.sample(fc.noBias(fc.nat(499)), 2)];
+  : [0, 2, 4, ...fc.sample(fc.noBias(fc.nat(499)), 2)];
 
 test('the search agrees with a naive oracle on variants of phase king', () => {
   const verdicts = SEEDS.map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));
