@@ -3,6 +3,13 @@ import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { isFault } from '../../model/failures/omissions.js';
 import type { MissedMessages, RoundOfView, View } from '../../model/view.js';
+import { itemAt } from '../../support/collections/item-at.js';
+import {
+  abbreviatedNames,
+  processSpanName,
+  roundSpanName,
+  spansOf,
+} from '../../support/text/spans.js';
 import { columns } from '../table.js';
 
 /** A process's view of an execution, and how the process fails. The view ends at its crash. */
@@ -51,19 +58,35 @@ export function renderProcessView(view: ProcessView, model: Model, first = 0): s
     ...omissions.map((it) => omissionText(it, first)),
   ];
   const heading = `${[`p${process + first} has input ${proposes}`, ...failures].join(', ')}\n`;
-  const rows = rounds.map(({ round, hears, misses, knows }) => [
-    `round ${round}`,
-    `hears ${processList(hears, first)}`,
-    misses.length === 0 ? '' : `misses ${processList(misses, first)}`,
-    `knows ${knows.map((it) => `p${it.process + first}=${it.input}`).join(' ')}`,
-  ]);
-  const indent = ' '.repeat(`  round ${rounds.length}  `.length);
-  const lines = columns(rows).split('\n');
-  const body = newMisses(rounds, model).flatMap((news, i) => [
+  return heading + roundLines(rounds, model, first);
+}
+
+/** A line for each round or long run of equal rounds, with what the process learns below it. */
+function roundLines(rounds: readonly RoundView[], model: Model, first: number): string {
+  const news = newMisses(rounds, model);
+  const rows = rounds.map(({ round, hears, misses, knows }, i) => ({
+    round,
+    cells: [
+      `hears ${processList(hears, first)}`,
+      misses.length === 0 ? '' : `misses ${processList(misses, first)}`,
+      `knows ${inputList(knows, first)}`,
+    ],
+    learned: itemAt(news, i).map((missed) => missText(missed, first)),
+  }));
+  const spans = spansOf(
+    rows,
+    ({ round }) => round,
+    ({ cells, learned }) => [...cells, ...learned].join('\n'),
+  );
+
+  const lines = columns(spans.map((span) => [roundSpanName(span), ...span.item.cells])).split('\n');
+  const labelWidth = Math.max(0, ...spans.map((span) => roundSpanName(span).length));
+  const indent = `  ${' '.repeat(labelWidth)}  `;
+  const body = spans.flatMap(({ item }, i) => [
     `${lines[i]}\n`,
-    ...news.map((it) => `${indent}${missText(it, first)}\n`),
+    ...item.learned.map((phrase) => `${indent}${phrase}\n`),
   ]);
-  return heading + body.join('');
+  return body.join('');
 }
 
 /**
@@ -99,5 +122,15 @@ function omissionText({ round, kind, peers }: Omission, first: number): string {
 }
 
 export function processList(processes: readonly number[], first: number): string {
-  return processes.length === 0 ? 'no process' : processes.map((p) => `p${p + first}`).join(' ');
+  return processes.length === 0 ? 'no process' : abbreviatedNames(processes, { first }).join(' ');
+}
+
+/** Lists processes with their inputs: `p0=1 p1..p999=0`. */
+export function inputList(inputs: RoundOfView['inputs'], first: number): string {
+  const spans = spansOf(
+    inputs,
+    ({ process }) => process,
+    ({ input }) => String(input),
+  );
+  return spans.map((span) => `${processSpanName(span, { first })}=${span.item.input}`).join(' ');
 }

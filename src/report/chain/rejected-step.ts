@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { linkHeadline } from '../../proof/faults/explain-rejection.js';
 import type { ChainFault } from '../../proof/faults/faults.js';
-import { hasMoreWitnesses, whyNoWitness } from '../../similarity/link/deadline-witness.js';
+import { hasMoreWitnesses, noWitnessSentences } from '../../similarity/link/deadline-witness.js';
 import { describePropagation } from '../../similarity/link/explain-difference.js';
 import { type Diagnostic, namingInstance } from '../../support/input/diagnostic.js';
 import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
@@ -71,9 +71,8 @@ function compareExecutions(
   // views would not explain the error.
   if (hasMoreWitnesses(model)) {
     const candidates = witness ? [witness] : standings;
-    const reasons = candidates.map(
-      (it) => `  ${whyNoWitness(model, executions, it, { first })}.\n`,
-    );
+    const sentences = noWitnessSentences(model, executions, candidates, { first });
+    const reasons = sentences.map((sentence) => `  ${sentence}\n`);
     return `  first   ${names[0]}\n  second  ${names[1]}\n\n${reasons.join('')}`;
   }
 

@@ -9,11 +9,13 @@ import type { Separation } from '../../similarity/connect/critical-round.js';
 import { whySeparate } from '../../similarity/connect/explain.js';
 import {
   hasMoreWitnesses,
+  noWitnessSentences,
   whyNoWitness,
   whyWitness,
 } from '../../similarity/link/deadline-witness.js';
 import { explainComparison, faultyText } from '../../similarity/link/explain-difference.js';
 import { list } from '../../support/text/list.js';
+import { abbreviatedNames, processSpanName, spansOf } from '../../support/text/spans.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { sameDecisionText } from './conclusion.js';
@@ -73,7 +75,7 @@ function witnessLines(
       ? [whyWitness(model, pair, own, { first })!]
       : [`${name} cannot distinguish the executions`, `${sameDecisionText(model)} in both.`];
   const reason = own.faulty ? 'is faulty' : 'can distinguish the executions';
-  const others = list(witnesses.map((it) => `p${it + first}`));
+  const others = list(abbreviatedNames(witnesses, { first }));
   return [
     hasMoreWitnesses(model)
       ? whyNoWitness(model, pair, own, { first })
@@ -93,18 +95,18 @@ function similarityLines(
   const [witness] = witnesses;
   if (pair && hasMoreWitnesses(model) && comparisons.every((it) => it.faulty ?? it.difference)) {
     if (witness !== undefined) return [whyWitness(model, pair, comparisons[witness]!, { first })!];
-    const reasons = comparisons.map((it) => `${whyNoWitness(model, pair, it, { first })}.`);
-    return ['no process is a witness', ...reasons];
+    return ['no process is a witness', ...noWitnessSentences(model, pair, comparisons, { first })];
   }
   if (witness === undefined) return ['no process is correct and has the same view in both'];
   const unaware = comparisons.filter((it) => !(it.faulty ?? it.difference));
-  const names = list(unaware.map(({ process }) => `p${process + first}`));
+  const processes = unaware.map(({ process }) => process);
+  const names = list(abbreviatedNames(processes, { first }));
   return [`${names} cannot distinguish the executions`, `${sameDecisionText(model)} in both.`];
 }
 
 /**
  * Compares two executions with one line per process: whether it is a witness or faulty, or else
- * where its views first differ.
+ * where its views first differ. A long run of processes with the same line shares it.
  */
 export function renderComparisons(
   one: Execution,
@@ -114,12 +116,22 @@ export function renderComparisons(
   first = 0,
   names: readonly string[] = [one, other].map((it) => briefExecution(it, first)),
 ): string {
-  const rows = comparisons.map((it) => [
-    `p${it.process + first}`,
-    witnessCell(it),
-    it.faulty
-      ? faultyText(it.process, one, other)
-      : explainComparison(it.process, comparisons, first),
+  const explained = comparisons.map((comparison) => ({
+    comparison,
+    reason: comparison.faulty
+      ? faultyText(comparison.process, one, other)
+      : explainComparison(comparison.process, comparisons, first),
+  }));
+  const spans = spansOf(
+    explained,
+    ({ comparison }) => comparison.process,
+    ({ comparison, reason }) => `${comparison.witness} ${reason}`,
+  );
+
+  const rows = spans.map((span) => [
+    processSpanName(span, { first }),
+    witnessCell(span.item.comparison),
+    span.item.reason,
   ]);
   const heading = `  first   ${names[0]}\n  second  ${names[1]}`;
   return `${heading}\n\n${columns(rows, style)}`;

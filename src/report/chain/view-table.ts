@@ -3,6 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { type ViewRow, viewRounds } from '../../similarity/link/view-rows.js';
+import { MAX_WRITTEN_OUT } from '../../support/text/spans.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { learnedPhrases, SIDES, sendersPhrase } from './view-words.js';
@@ -13,6 +14,9 @@ const NEAR = 2;
 
 /** A few differences are enough to show that two views are not the same. */
 const MAX_NEWS = 3;
+
+/** With many processes, longer names go above the table, since they would widen every row. */
+const MAX_TITLE_LENGTH = 60;
 
 /** What a process sees in both executions, round by round, with the first difference marked. */
 export function viewTable(
@@ -30,8 +34,10 @@ export function viewTable(
   const remark = (round: number): Cell =>
     round === difference?.round ? remarkOn(difference, first) : '';
   const rounds = viewRounds(compare(model, ...executions), process, to).slice(from - 1);
+  const hasWideNames =
+    model.n > MAX_WRITTEN_OUT && names.some((name) => name.length > MAX_TITLE_LENGTH);
   const rows = [
-    ['', ...names, ''],
+    ['', ...(hasWideNames ? SIDES : names), ''],
     [`p${process + first}`, ...executions.map((it) => `input ${it.inputs[process]}`), remark(0)],
     ...skipped(from - 1),
     ...rounds.flatMap((row) => [
@@ -40,7 +46,8 @@ export function viewTable(
     ]),
     ...skipped(model.rounds - to),
   ];
-  return columns(rows, style);
+  const legend = hasWideNames ? `  first   ${names[0]}\n  second  ${names[1]}\n\n` : '';
+  return legend + columns(rows, style);
 }
 
 /** What the process learns in a round in only one of the executions. */

@@ -1,6 +1,6 @@
 import type { ProcessComparison, Side } from '../../kernel/chain/process-comparison.js';
 import type { LearnedFacts, ViewRow } from '../../similarity/link/view-rows.js';
-import { missText, processList } from './process-view.js';
+import { inputList, missText, processList } from './process-view.js';
 
 /* The words in a table of two views. `first` is the number of the first process. */
 
@@ -16,7 +16,7 @@ export function sendersPhrase({ heard, dead }: ViewRow, side: Side, first: numbe
 }
 
 export function learnedPhrases({ inputs, learns }: LearnedFacts, first: number): readonly string[] {
-  const values = inputs.map((it) => `p${it.process + first}=${it.input}`).join(' ');
+  const values = inputList(inputs, first);
   return [...(values ? [`learns ${values}`] : []), ...learns.map((it) => missText(it, first))];
 }
 

@@ -12,6 +12,7 @@ import { crashRound } from '../../model/failures/delivery.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { deadlineWith } from '../../model/problem/problem.js';
 import { type Names, processName } from '../../support/text/names.js';
+import { processSpanName, spansOf } from '../../support/text/spans.js';
 import type { Comparison } from './comparison.js';
 import { sideName } from './explain-difference.js';
 
@@ -69,16 +70,47 @@ export function whyWitness(
 export function whyNoWitness(
   model: Model,
   pair: Pair,
-  { process, faulty, difference }: ProcessComparison,
+  compared: ProcessComparison,
   names: Names,
 ): string {
-  const name = processName(names, process);
+  return `${processName(names, compared.process)} ${noWitnessPhrase(model, pair, compared)}`;
+}
+
+/** `whyNoWitness` as a sentence for each process, or for a long run with the same reason. */
+export function noWitnessSentences(
+  model: Model,
+  pair: Pair,
+  comparisons: readonly ProcessComparison[],
+  names: Names,
+): readonly string[] {
+  const reasons = comparisons.map((compared) => ({
+    process: compared.process,
+    phrase: noWitnessPhrase(model, pair, compared),
+  }));
+  const spans = spansOf(
+    reasons,
+    ({ process }) => process,
+    ({ phrase }) => phrase,
+  );
+  return spans.map((span) => {
+    const name = processSpanName(span, names);
+    const subject = span.from === span.to ? name : `Each of ${name}`;
+    return `${subject} ${span.item.phrase}.`;
+  });
+}
+
+/** Why a process is no witness, as a phrase that follows its name. */
+function noWitnessPhrase(
+  model: Model,
+  pair: Pair,
+  { process, faulty, difference }: ProcessComparison,
+): string {
   const due = deadlineOf(model, pair, process);
-  if (due === undefined) return `${name} is faulty in both executions, so it need not decide`;
+  if (due === undefined) return 'is faulty in both executions, so it need not decide';
   const { round, here, there, other } = due;
   if (faulty && !model.problem?.uniform)
-    return `${name} is faulty in ${there}, and only uniform agreement binds a faulty process`;
-  const start = `${name} need not decide before the end of round ${round} in ${here}`;
+    return `is faulty in ${there}, and only uniform agreement binds a faulty process`;
+  const start = `need not decide before the end of round ${round} in ${here}`;
   if (difference && difference.round <= round) {
     const when = difference.round === 0 ? 'the start' : `round ${difference.round} on`;
     return `${start}, but its views differ from ${when}`;

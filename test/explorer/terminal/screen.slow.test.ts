@@ -145,3 +145,9 @@ test.each([
 ])('the keys "%s" lead to step %s', (all, step) => {
   expect(stepName(pressed(opened({ n: 4, f: 2, rounds: 2 }), all.split(' ')).level)).toBe(step);
 });
+
+test('a view abbreviates long runs of processes and rounds', () => {
+  const start = opened({ n: 30, f: 28, rounds: 28 });
+  const screen = screenOf({ ...start, process: 0 }, { columns: 120, rows: 60 }, PLAIN).join('\n');
+  expect(screen).toMatch(/^rounds 2\.\.28 {3}both {4}hears p1\.\.p29$/m);
+});

@@ -16,6 +16,7 @@ import {
   processName,
   valueName,
 } from '../../../../support/text/names.js';
+import { abbreviatedNames } from '../../../../support/text/spans.js';
 import { describeDecision, type Outcome } from '../../algorithm/outcome.js';
 import {
   type Counterexample,
@@ -166,6 +167,6 @@ function crashText(
   );
   const reached = delivered ? reaches.filter((p) => delivered.some(({ to }) => to === p)) : reaches;
   if (reached.length === 0) return `crashes in round ${round}, reaches no process`;
-  const receivers = reached.map((p) => processName(names, p)).join(' ');
+  const receivers = abbreviatedNames(reached, names).join(' ');
   return `crashes in round ${round}, ${delivered ? 'reaches' : 'can reach'} ${receivers}`;
 }

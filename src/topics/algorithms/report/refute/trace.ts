@@ -1,6 +1,7 @@
 import { columns } from '../../../../report/table.js';
 import { count } from '../../../../support/text/count.js';
 import { type Names, processName } from '../../../../support/text/names.js';
+import { abbreviatedNames } from '../../../../support/text/spans.js';
 import type {
   TracedMessage,
   TracedRound,
@@ -136,6 +137,6 @@ export function messageTexts(
 ): readonly string[] {
   return messages.map(({ message, peers }) => {
     const isAll = peers.length === n - 1 && n > 2;
-    return `${isAll ? 'all' : peers.map((p) => processName(names, p)).join(' ')}: ${message}`;
+    return `${isAll ? 'all' : abbreviatedNames(peers, names).join(' ')}: ${message}`;
   });
 }
