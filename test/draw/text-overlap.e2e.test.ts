@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
 import { launchBrowser } from '../browser.js';
+import { rotated } from '../law.js';
 import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 
 searchInTestProcess();
@@ -100,7 +101,10 @@ test('in no kind of figure does text overlap other text or cross a box', async (
   const browser = await launchBrowser(context);
   context.onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  for (const line of FIGURES.flatMap(([command, names]) => [command, `${command} ${names}`])) {
+  const lines = FIGURES.flatMap(([command, names], i) =>
+    rotated([command, `${command} ${names}`], i),
+  );
+  for (const line of lines) {
     const { stdout, stderr } = await sameview(`${line} --format svg`, { stdin: LABELLED });
     expect.soft(stdout, `${line}: ${stderr}`).toContain('<svg');
     if (stdout.includes('<svg'))

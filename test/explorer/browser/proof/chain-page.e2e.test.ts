@@ -6,6 +6,7 @@ import { at } from '../../../../src/similarity/chain/chain.js';
 import { length } from '../../../../src/similarity/chain/derivation.js';
 import { short } from '../../../../src/similarity/generate/short/short.js';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
+import { rotated } from '../../../law.js';
 import { sharedChromium } from '../chromium.js';
 
 const chromium = sharedChromium();
@@ -163,14 +164,17 @@ describe('the page of a generated chain', () => {
       });
   });
 
-  test.each([360, 1280])(
+  const WIDTHS = [360, 1280];
+
+  test.each(WIDTHS)(
     'fits in a window %d pixels wide and has no axe-core accessibility violations',
     async (width) => {
       const address = await chromium.write('explore -n 4 -f 2');
-      for (const [hash, colorScheme] of [
+      const places = [
         ['#level=1.0.1', 'light'],
         ['#link=40&tab=process&process=p3', 'dark'],
-      ] as const) {
+      ] as const;
+      for (const [hash, colorScheme] of rotated(places, WIDTHS.indexOf(width))) {
         const visit = await chromium.open(address + hash, {
           viewport: { width, height: 760 },
           colorScheme,

@@ -382,7 +382,7 @@ test('a module-level list that all states refer to is reported as module state',
     },
     decide: (state) => (state.missed.length > 1 ? 1 : state.least),
   };
-  expect(refute(sharing, exhaustive(4, 2))).toMatchObject({
+  expect(refute(sharing, IS_THOROUGH ? exhaustive(4, 2) : exhaustive(3, 1))).toMatchObject({
     kind: 'proven',
     sideEffects: { changes: 'missed' },
   });
