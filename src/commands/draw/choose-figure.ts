@@ -1,7 +1,7 @@
 import { MAX_STRIP_LINKS } from '../../proof/levels/row-cuts.js';
 import type { Arrangement } from '../../report/figure-content/chain-figure.js';
 import type { ChosenFigure } from './figure.js';
-import { asksForStructure, type DrawRequest } from './request.js';
+import type { DrawRequest } from './request.js';
 import { type DrawSubject, type ExcerptSubject, linksIn } from './subjects/subject.js';
 
 /**
@@ -17,8 +17,11 @@ export async function chooseFigure(
   if (subject.kind === 'faulty') {
     return { kind: 'false-step', subject };
   }
-  if (subject.kind === 'computed' && asksForStructure(figure)) {
+  if (subject.kind === 'computed' && figure === 'levels') {
     return { kind: figure, subject };
+  }
+  if (subject.kind === 'computed' && figure === 'outline') {
+    return { kind: figure, subject, chain: subject.chain, annotations: subject.annotations };
   }
   if (figure === 'ends' || figure === 'animation') {
     return { kind: figure, subject };

@@ -18,8 +18,9 @@ import type {
 export type ChosenFigure = (
   | TableFigure
   | SummaryFigure
+  | OutlineFigure
   | { readonly kind: 'ends' | 'animation'; readonly subject: ExcerptSubject }
-  | { readonly kind: 'levels' | 'outline'; readonly subject: ComputedSubject }
+  | { readonly kind: 'levels'; readonly subject: ComputedSubject }
   | { readonly kind: 'false-step'; readonly subject: FaultySubject }
 ) & {
   /** Explains a choice that the user did not ask for, and says how to see more. */
@@ -43,6 +44,15 @@ export interface SummaryFigure {
   readonly annotations: Annotations;
   /** Each kind of step once, or one instance of each statement in the file. */
   readonly content: { readonly plan: Plan } | { readonly statements: DrawnStatements };
+}
+
+/** The parts of a chain with their numbers of links. */
+export interface OutlineFigure {
+  readonly kind: 'outline';
+  readonly subject: ComputedSubject | FileSubject;
+  /** The links of a file are grouped into levels only when they are drawn. */
+  readonly chain: Chain;
+  readonly annotations: Annotations;
 }
 
 /** What drawing a figure returns. Only an animation is already rendered. */

@@ -58,7 +58,7 @@ export function fitsPlan({ n, rounds }: Model): boolean {
 }
 
 /** A longer chain is divided as its lemmas are, because its links are too many to regroup. */
-const MAX_REGROUPED = 5000n;
+export const MAX_REGROUPED = 5000n;
 
 interface Limits {
   readonly signsPerStep: number;

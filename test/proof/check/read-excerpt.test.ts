@@ -1,5 +1,8 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readExcerpt } from '../../../src/proof/check/read-excerpt.js';
+import { brokenLink } from '../../../src/report/figure-content/chain-links.js';
+import { law } from '../../law.js';
 import { x } from '../../notation.js';
 import { found, type RejectionCase, testRejections } from '../../refusals.js';
 
@@ -60,3 +63,44 @@ test('a range past the end of the chain reports the index of the last execution'
   expect(await read(FILE, 0n, 4n)).toEqual({ kind: 'beyond-end', model, last: 3n, missing: 4n });
   expect(await read(FILE, 7n, 8n)).toEqual({ kind: 'beyond-end', model, last: 3n, missing: 8n });
 });
+
+/** A chain that goes back and forth between two executions, with a wrong witness in one link. */
+function backAndForth(links: number, invalidLink?: number): string {
+  const lines = Array.from({ length: links }, (_, i) => {
+    const witness = i + 1 === invalidLink ? 'p2' : 'p1';
+    return `~${witness} 000${i % 2 === 0 ? ' p0@1-p2' : ''}\n`;
+  });
+  return `${HEAD}000\n${lines.join('')}`;
+}
+
+test('a chain that is too long names its first invalid link within the limit', async () => {
+  expect(await read(backAndForth(20, 4), 0n)).toEqual({
+    kind: 'too-long',
+    limit: 9,
+    invalidLink: 4,
+  });
+  expect(await read(backAndForth(20, 15), 0n)).toMatchObject({ invalidLink: undefined });
+});
+
+law([
+  fc.integer({ min: 1, max: 30 }),
+  fc.integer({ min: 1, max: 45 }),
+  fc.integer({ min: 1, max: 9 }),
+])(
+  'reading for the ends keeps few executions, but always the first invalid link',
+  async (links, invalidLink, limit) => {
+    const text = Buffer.from(backAndForth(links, invalidLink));
+    const request = { from: 0n, to: undefined, limit, needsOnlyEnds: true };
+    const result = await readExcerpt([text], request);
+    if (result.kind !== 'excerpt') throw new Error(result.kind);
+
+    const { excerpt } = result;
+    expect(excerpt.steps.length).toBeLessThanOrEqual(limit + 2);
+    if (invalidLink <= links) {
+      expect(brokenLink(excerpt)).toBe(BigInt(invalidLink));
+    } else {
+      expect(brokenLink(excerpt)).toBeUndefined();
+      expect(excerpt.steps.at(-1)?.index).toBe(BigInt(links));
+    }
+  },
+);

@@ -1,26 +1,39 @@
 import type { DrawnOutline } from '../../../draw/model/outline.js';
 import { ProofLevel } from '../../../proof/levels/level.js';
-import { levelTitle } from '../../../proof/levels/level-words.js';
+import { levelAction, levelTitle } from '../../../proof/levels/level-words.js';
 import type { Facts } from '../../../report/answer.js';
+import { excerptFacts } from '../../../report/figure-content/facts.js';
 import { lemmasOf } from '../../../report/figure-content/lemma-outline.js';
+import { redefinesTextbookNames } from '../../../report/figure-content/step-titles.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { exactNumber } from '../../../support/text/json.js';
-import type { Names } from '../../../support/text/names.js';
-import type { Drawn } from '../figure.js';
+import type { Context } from '../../framework/host/context.js';
+import type { Drawn, OutlineFigure } from '../figure.js';
 import type { DrawRequest } from '../request.js';
 import { namesIn } from '../style.js';
-import type { ComputedSubject } from '../subjects/subject.js';
+import { withLevels } from '../subjects/with-levels.js';
 
 /** Draws the lemmas of a chain with their numbers of links. */
-export function drawOutline(subject: ComputedSubject, request: DrawRequest): Drawn {
-  const { chain, annotations } = subject;
+export async function drawOutline(
+  context: Context,
+  { subject, chain: written, annotations }: OutlineFigure,
+  request: DrawRequest,
+): Promise<Drawn> {
+  const chain = subject.kind === 'file' ? await withLevels(context, written) : written;
   const names = namesIn(subject, request);
   const lemmas = lemmasOf(chain.derivation, names);
-  const outline = lemmas.title ? lemmas : outlineOfLevels(new ProofLevel(chain), names);
+
+  // A level's title may call its ends α^i, to which the author may have given another meaning.
+  const wording = redefinesTextbookNames(annotations.definitions) ? levelAction : levelTitle;
+  const titleOf = (level: ProofLevel): string => wording(level, names);
+  const outline = lemmas.title ? lemmas : outlineOfLevels(new ProofLevel(chain), titleOf);
 
   const remark = annotations.isSketch ? ' (a sketch, whose gaps sameview has filled)' : '';
-  return { picture: { ...outline, title: outline.title + remark }, facts: () => sizeFacts(chain) };
+  return {
+    picture: { ...outline, title: outline.title + remark },
+    facts: () => (subject.kind === 'file' ? excerptFacts(subject.excerpt, {}) : sizeFacts(chain)),
+  };
 }
 
 /** Returns what a scenario records of a chain that may be too long to list. */
@@ -29,12 +42,12 @@ export function sizeFacts({ model, derivation }: Chain): Facts {
 }
 
 /** A chain that is written link by link has no titles, so its levels say what they change. */
-function outlineOfLevels(level: ProofLevel, names: Names): DrawnOutline {
+function outlineOfLevels(level: ProofLevel, titleOf: (level: ProofLevel) => string): DrawnOutline {
   return {
     kind: 'outline',
-    title: levelTitle(level, names),
+    title: titleOf(level),
     length: level.links,
     parts: () =>
-      Array.from({ length: level.size }, (_, i) => outlineOfLevels(level.part(i), names)),
+      Array.from({ length: level.size }, (_, i) => outlineOfLevels(level.part(i), titleOf)),
   };
 }

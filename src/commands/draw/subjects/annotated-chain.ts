@@ -1,7 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { formatExecution } from '../../../model/notation/notation.js';
 import type { KeptStep } from '../../../proof/check/kept-steps.js';
-import { groupSteps } from '../../../proof/levels/group-steps.js';
 import { ProofLevel } from '../../../proof/levels/level.js';
 import { contradictionAt } from '../../../proof/levels/level-words.js';
 import { figureStatusNote } from '../../../report/chain/status.js';
@@ -13,14 +12,15 @@ import {
 } from '../../../report/figure-content/step-titles.js';
 import type { DrawnStatements } from '../../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
-import { children } from '../../../similarity/chain/derivation.js';
 import { once } from '../../../support/collections/lazy.js';
 import { type DescribedChain, describedChain } from '../../chain/described-chain.js';
 import type { Context } from '../../framework/host/context.js';
+import { hasLevels } from '../figures/levels.js';
 import type { DrawRequest } from '../request.js';
 import { namesIn } from '../style.js';
 import { selectFrom } from './computed-chain.js';
 import type { Annotations, ComputedSubject, FaultySubject, OpenProof } from './subject.js';
+import { withLevels } from './with-levels.js';
 
 /**
  * Reads a whole file for `--levels` or `--outline`, and fills its gaps.
@@ -43,16 +43,12 @@ export async function readStructure(
   // Lemmas have levels and name every witness, while a chain's levels must first be recognised.
   const hasLemmas = proof.kind === 'lemmas';
   return selectFrom(context, request, {
-    chain: hasLemmas ? chain : withLevels(chain),
+    chain: hasLemmas ? chain : await withLevels(context, chain),
     first,
     isGenerated: false,
     annotations: hasLemmas ? { ...annotations, hasOwnWitness: () => true } : annotations,
     status: { name: status, note: figureStatusNote(status, { hasContradiction }) },
   });
-}
-
-function withLevels(chain: Chain): Chain {
-  return { ...chain, derivation: groupSteps(chain.start, children(chain.derivation)) };
 }
 
 /** Returns a file's chain with its author's names, and what else the file says about it. */
@@ -63,6 +59,8 @@ export function annotatedChain(
   const { chain, status, first, definitions } = described;
   const names = namesIn({ model: chain.model, first }, request);
   const labelled = described.steps.filter(({ label }) => !isStaleLabel(label, names, first));
+  // A selected link is found in the levels, since statements do not number their links.
+  const mayShowStatements = request.selection === undefined && hasLevels(chain.model);
 
   return {
     chain: { ...chain, ownNames: ownNamesOf(labelled) },
@@ -71,8 +69,7 @@ export function annotatedChain(
       ownLabels: ownLabelsOf(labelled),
       definitions,
       hasOwnWitness: ownWitnessTest(described.steps),
-      // A selected link is found in the levels, since statements do not number their links.
-      statements: request.selection ? undefined : statementsOf(described),
+      statements: mayShowStatements ? statementsOf(described) : undefined,
     },
   };
 }

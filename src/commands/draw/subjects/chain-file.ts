@@ -5,6 +5,7 @@ import { figureStatusNote, placeOf } from '../../../report/chain/status.js';
 import { chainDecisions } from '../../../report/figure-content/chain-decisions.js';
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
 import { hides } from '../../../report/figure-content/hidden-parts.js';
+import type { Chain } from '../../../similarity/chain/chain.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { GrowingBuffer } from '../../../support/input/bytes.js';
 import { type Input, openInput } from '../../../support/input/input.js';
@@ -13,14 +14,11 @@ import type { MissingChain } from '../../chain/described-chain.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { perform } from '../../framework/host/perform.js';
-import {
-  assertChainDrawable,
-  MAX_EXECUTIONS,
-  tooManyExecutions,
-} from '../../framework/output/drawable.js';
+import { MAX_EXECUTIONS } from '../../framework/output/drawable.js';
 import { assertSameProblem } from '../../model/question.js';
 import { modelRequirements } from '../../options/requirements.js';
 import { renumberingOf } from '../../proof/renumbering.js';
+import { maySummarise, readingLimit, tooLongError } from '../file-limits.js';
 import {
   type ChainExtent,
   extentUpTo,
@@ -34,7 +32,7 @@ import type { FaultySubject, FileSubject, OpenProof } from './subject.js';
 
 /**
  * Checks a chain file, and keeps the selected executions as they are written.
- * @throws CommandError if they are out of range, or do not fit in one figure
+ * @throws CommandError if they are out of range, or too many to keep
  */
 export async function readChainFile(
   context: Context,
@@ -46,7 +44,7 @@ export async function readChainFile(
     case 'invalid':
       return { kind: 'faulty', file: proof.file, ...(await explainError(read)) };
     case 'too-long':
-      throw tooManyExecutions();
+      throw tooLongError(read, request);
     case 'beyond-end':
       throw outOfRangeError(read.missing, read.last);
     case 'reversed':
@@ -56,7 +54,6 @@ export async function readChainFile(
   const { excerpt, checked } = read;
   const { model, steps } = excerpt;
   assertSameProblem(model, request.input.question);
-  assertChainDrawable(model, steps.length);
   await noteAmbiguousPlaces(context, request, extentUpTo(steps.at(-1)?.index ?? 0n, model));
 
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
@@ -67,6 +64,7 @@ export async function readChainFile(
     first: checked.first,
     excerpt: isRow ? excerpt : { ...excerpt, forced: undefined },
     checked,
+    generated: maySummarise(request) ? await generatedOriginal(context, checked) : undefined,
     status: { name: checked.status, note: statusNoteFor(excerpt, checked, request) },
   };
 }
@@ -74,16 +72,16 @@ export async function readChainFile(
 async function readSelection(
   context: Context,
   { file, options }: OpenProof,
-  { selection }: DrawRequest,
+  request: DrawRequest,
 ): Promise<ReadExcerpt> {
-  const { from = 0n, to } = selection ?? {};
+  const { from = 0n, to } = request.selection ?? {};
   const readFrom = (input: Input, extent?: ChainExtent): Promise<ReadExcerpt> =>
     readExcerpt(
       input,
       {
         from: resolvePlace(from, extent),
         to: to && resolvePlace(to, extent),
-        limit: MAX_EXECUTIONS,
+        ...readingLimit(request),
       },
       {
         requirements: modelRequirements(options),
@@ -116,6 +114,21 @@ async function* copyInto(copy: GrowingBuffer, input: Input): AsyncGenerator<Uint
   }
 }
 
+/** Recognises a saved proof that is too long to find its plan from its links. */
+async function generatedOriginal(
+  context: Context,
+  checked: CheckedChain,
+): Promise<Chain | undefined> {
+  const { steps } = checked;
+  if (checked.status !== 'proof' || steps.length <= MAX_EXECUTIONS) {
+    return undefined;
+  }
+
+  const { matchGenerated } = await import('./match-generated.js');
+  const task = { doing: 'compared', unit: 'executions', total: steps.length };
+  return perform(context, task, matchGenerated(checked.model, steps));
+}
+
 /** Explains a file's first error as `check` does. */
 async function explainError({
   diagnostic,
@@ -140,6 +153,7 @@ function statusNoteFor(excerpt: Excerpt, checked: CheckedChain, { style }: DrawR
     return '';
   }
 
-  const hasContradiction = chainDecisions(excerpt, {}).contradiction !== undefined;
+  const hasContradiction =
+    checked.status === 'unfinished' && chainDecisions(excerpt, {}).contradiction !== undefined;
   return figureStatusNote(checked.status, { hasContradiction, at: placeOf(checked) });
 }

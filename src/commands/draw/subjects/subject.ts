@@ -35,6 +35,8 @@ export interface FileSubject extends Numbered {
   readonly kind: 'file';
   readonly excerpt: Excerpt;
   readonly checked: CheckedChain;
+  /** The generated chain with the same links, if the file's plan can only be found from that. */
+  readonly generated: Chain | undefined;
   readonly status: ProofStatus;
 }
 

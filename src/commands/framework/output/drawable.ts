@@ -36,6 +36,11 @@ export function assertChainDrawable(model: Model, executions: number): void {
   assertAtMost(MAX_CHAIN_MESSAGES, executions * messagesIn(model), 'message', hint);
 }
 
+/** Whether `assertChainDrawable` allows this many executions. */
+export function isChainDrawable(model: Model, executions: number): boolean {
+  return executions <= MAX_EXECUTIONS && executions * messagesIn(model) <= MAX_CHAIN_MESSAGES;
+}
+
 function messagesIn({ n, rounds }: Model): number {
   return n * (n - 1) * rounds;
 }
