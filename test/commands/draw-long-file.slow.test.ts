@@ -52,7 +52,7 @@ test('an outline follows the author’s order of processes, and not the textbook
   expect(stdout).not.toMatch(/silence p0|α\^1 /);
 });
 
-test('an outline does not use the textbook’s meaning of a name that the author has defined', async () => {
+test('an outline does not use a textbook name that the author has redefined', async () => {
   const saved = (await sameview('generate -n 11 -f 1')).stdout.replace(/ *#.*/g, '');
   const { stdout } = await draw('-', saved.replace(/^n=.*\n/m, '$&α^i := 0^i 1^{n-i}\n'));
   expect(stdout).toMatch(/^change the inputs +231 links/);

@@ -13,11 +13,11 @@ import type { ChosenFigure } from './figure.js';
 import type { DrawRequest } from './request.js';
 
 /*
- * A chain file meets two limits. The first bounds the memory for reading it. The second applies once
- * a figure is chosen, and counts only the executions in that figure.
+ * A chain file meets two limits. The first bounds the memory for reading it. The second applies
+ * once a figure is chosen, and counts only the executions in that figure.
  */
 
-/** Says how many executions of a file to keep. Reading stops early if a table could not hold them. */
+/** Says how many executions of a file to keep, which depends on the figures that are possible. */
 export function readingLimit(
   request: DrawRequest,
 ): Pick<ExcerptRequest, 'limit' | 'needsOnlyEnds'> {

@@ -9,7 +9,7 @@ import type { Work } from '../../../support/work.js';
 
 /**
  * Returns the generated textbook chain if it has exactly these executions, and the witnesses that
- * they name. Its lemmas give a plan without examining every link. Yields the number of steps so far.
+ * they name. Its lemmas give a plan without examining every link. Progress counts executions.
  */
 export function* matchGenerated(model: Model, steps: readonly Step[]): Work<Chain | undefined> {
   const chain = fitsPlan(model) ? textbookChain(model) : undefined;
