@@ -63,7 +63,6 @@ export class TextbookLemmas {
 
   /** From α^i to α^(i+1): the input of p_i can change unnoticed only while no process hears p_i. */
   turn(i: number): Lemma {
-    const all = Array.from({ length: this.n }, (_, p) => p);
     const flip: Link = {
       kind: 'link',
       changes: [{ kind: 'input', process: i, from: 0, to: 1 }],
@@ -74,7 +73,7 @@ export class TextbookLemmas {
       title: `α^${i} to α^${i + 1}`,
       length: this.unnoticedLength(1, this.n),
       effect: flip.changes,
-      parts: () => this.unnoticed(flip, i, 1, all),
+      parts: () => this.unnoticed(flip, i, 1, [...Array(this.n).keys()]),
     };
   }
 
@@ -157,10 +156,29 @@ export class TextbookLemmas {
     const key = round * (this.n + 1) + alive;
     const known = this.#lengths.get(key);
     if (known !== undefined) return known;
-    const removalLength = this.unnoticedLength(round + 1, alive - 1);
-    const answer = this.silenceLength(round + 1, alive) + BigInt(alive - 1) * removalLength;
+    const answer = (this.#unrolledLength(round, alive) - 1n) / 2n;
     this.#lengths.set(key, answer);
     return answer;
+  }
+
+  /**
+   * Computes `U = 2·C + 1` for a round before the last as a single sum, because a table of all
+   * smaller cases takes 300 MB for a thousand rounds. With `a` live processes, the recurrence is
+   * `U(k,a) = U(k+1,a) + 2(a−1)·U(k+1,a−1)`. Applying it d times, up to round r−1, gives the sum of
+   * `binomial(d,j) · 2^j · (a−1)⋯(a−j) · U(r−1,a−j)` over j ≤ d, which Horner's rule evaluates.
+   */
+  #unrolledLength(round: number, alive: number): bigint {
+    const depth = this.rounds - 1 - round;
+    let sum = 0n;
+    let binomial = 1n;
+    for (let j = depth; j >= 0; j--) {
+      const others = alive - j - 1;
+      const factor = BigInt(2 * others);
+      const base = factor * (this.unnoticedLength(this.rounds, others) + 1n) + 1n;
+      sum = factor * sum + binomial * base;
+      binomial = (binomial * BigInt(j)) / BigInt(depth - j + 1);
+    }
+    return sum;
   }
 }
 

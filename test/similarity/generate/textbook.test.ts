@@ -1,10 +1,11 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { stepsFrom, Walk } from '../../../src/similarity/chain/chain.js';
-import { length } from '../../../src/similarity/chain/derivation.js';
+import { children, length, totalLength } from '../../../src/similarity/chain/derivation.js';
+import { TextbookLemmas } from '../../../src/similarity/generate/crash-chain.js';
 import { onePerRound } from '../../../src/similarity/generate/one-per-round.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { check, expectLinksFrom } from '../../kernel/chain/judged.js';
@@ -54,6 +55,18 @@ function formula(n: number, rounds: number, round: number, crashed: number): big
     others * (2n * formula(n, rounds, round + 1, crashed + 1) + 1n)
   );
 }
+
+test('for n = 1000 and f = 998, the length of the lemma agrees with those of its parts', () => {
+  const silence = new TextbookLemmas(1000, 998).silence(0, 1, [...Array(1000).keys()]);
+  expect(totalLength(children(silence))).toBe(silence.length);
+});
+
+test('a length is computed without the lengths of all smaller cases', () => {
+  const lemmas = new TextbookLemmas(100, 98);
+  const silenceLength = vi.spyOn(lemmas, 'silenceLength');
+  lemmas.turn(0);
+  expect(silenceLength.mock.calls.length).toBeLessThanOrEqual(100);
+});
 
 function lengthOf(n: number, rounds: number): bigint {
   return length(textbook({ n, f: rounds, rounds }).derivation);
