@@ -1,8 +1,9 @@
 import type { ChainRequirements } from '../proof/requirements/requirements.js';
 import { TextWriter } from '../proof/write/text-writer.js';
+import { length } from '../similarity/chain/derivation.js';
 import { readableText } from '../support/input/bytes.js';
 import { abbreviated } from '../support/text/count.js';
-import { embeddedChain, rejectionOf } from './embedded-chain.js';
+import { chainOf, embeddedChain, rejectionOf } from './embedded-chain.js';
 import type { ChainSubject, PageSubject } from './subject/subject.js';
 
 /** What a command line says about how to read a chain. */
@@ -28,8 +29,7 @@ const MAX_EXECUTIONS = { generated: 1000n, given: 20_000n };
 export function isEditable(subject: PageSubject): boolean {
   if ('steps' in subject || rejectionOf(subject)) return false;
   if (subject.kind === 'given' && subject.total !== subject.executions.length) return false;
-  const { first, last } = embeddedChain(subject);
-  return last - first < MAX_EXECUTIONS[subject.kind];
+  return length(chainOf(subject).derivation) < MAX_EXECUTIONS[subject.kind];
 }
 
 /** A page's chain as file text, or only its start if the reader picked too large a size. */
