@@ -111,7 +111,7 @@ export class Assignments {
     const ranges = this.#rangesOf(constraints);
     const isDueAt = (depth: number) => (it: { readonly variables: readonly string[] }) =>
       Math.max(-1, ...it.variables.map((variable) => variables.indexOf(variable))) === depth;
-    const prefixes = patterns.flatMap((it) => prefixesOf(it, this.context));
+    const prefixes = patterns.flatMap((it) => prefixesOf(it, variables, this.context));
     const levels = [-1, ...variables.keys()].map((depth) => ({
       conditions: conditions.filter(isDueAt(depth)),
       prefixes: prefixes.filter(isDueAt(depth)),
@@ -179,6 +179,14 @@ export class Assignments {
     this.#attempts += attempts;
   }
 
+  /** Repeats work that has already been counted. */
+  withoutCharge<T>(repeat: () => T): T {
+    const attempts = this.#attempts;
+    const result = repeat();
+    this.#attempts = attempts;
+    return result;
+  }
+
   #satisfies({ conditions, prefixes }: Level, values: IndexValues): boolean {
     // A statement of many steps takes longer for each assignment.
     this.#attempts += 1 + prefixes.length;
@@ -202,12 +210,19 @@ export class Assignments {
   }
 }
 
-function prefixesOf(pattern: ExecutionPattern, context: PatternContext): readonly Prefix[] {
+function prefixesOf(
+  pattern: ExecutionPattern,
+  allVariables: readonly string[],
+  context: PatternContext,
+): readonly Prefix[] {
   let shorter: Prefix | undefined;
   return indicesByPart(pattern).map((indices, i) => {
     const variables = variablesOf([...(shorter ? [shorter] : []), ...indices]);
     const template = pattern.failures[i - 1];
-    const failure = template && remembered(indices, (it) => failureOf(template, it, context));
+    const compute = template && ((values: IndexValues) => failureOf(template, values, context));
+    // If each variable is an index of this failure, no two assignments can share it.
+    const isUnique = allVariables.every((variable) => indices.some((it) => it.text === variable));
+    const failure = compute && !isUnique ? remembered(indices, compute) : compute;
     shorter = { pattern, failure, shorter, variables };
     return shorter;
   });

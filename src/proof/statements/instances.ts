@@ -15,6 +15,7 @@ import {
   modelValues,
 } from '../../model/notation/index-expression.js';
 import { executionOf, instantiate } from '../../model/notation/instantiate.js';
+import type { ExecutionPattern } from '../../model/notation/pattern.js';
 import { type Invalid, invalid } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import { LimitReached, type Work } from '../../support/work.js';
@@ -42,6 +43,31 @@ export interface StatementInstance {
   readonly executions: readonly (Execution | undefined)[];
 }
 
+type Executions = StatementInstance['executions'];
+type ExecutionBuilder = (variables: IndexValues | undefined) => Executions;
+
+const NONE: Executions = [];
+
+/** An instance that builds its executions when they are first needed, and then keeps only them. */
+export class LazyInstance implements StatementInstance {
+  #executions: Executions | ExecutionBuilder;
+
+  constructor(
+    readonly statement: ChainStatement,
+    readonly variables: IndexValues | undefined,
+    build: ExecutionBuilder,
+  ) {
+    this.#executions = build;
+  }
+
+  get executions(): Executions {
+    if (typeof this.#executions === 'function') {
+      this.#executions = this.#executions(this.variables);
+    }
+    return this.#executions;
+  }
+}
+
 /** A statement and its instances, of which there is at least one. */
 export interface InstanceList {
   readonly statement: ChainStatement;
@@ -55,13 +81,18 @@ export interface InstanceRoom {
   readonly assignments: Assignments;
   instances: number;
   executions: number;
+  /** Whether instances are useless if their executions do not fit. Otherwise they are streamed. */
+  readonly needsExecutions?: boolean;
 }
 
 export function wholeRoom(assignments: Assignments): InstanceRoom {
   return { assignments, instances: MAX_EXECUTIONS / 2, executions: MAX_EXECUTIONS };
 }
 
-/** Finds the instances of a statement, and builds their executions. */
+/**
+ * Finds the instances of a statement, and subtracts the sizes of their executions from the room.
+ * It builds none of them, so a file that exceeds the limit is refused without that work.
+ */
 export function* instancesWithin(
   room: InstanceRoom,
   statement: ChainStatement,
@@ -74,8 +105,8 @@ export function* instancesWithin(
       if (found === undefined || room.instances % PAUSE_INTERVAL === 0) yield 0;
       if (found === undefined) continue;
       if (--room.instances < 0) return tooManyExecutions(statement);
-      const executions = room.executions < 0 ? [] : build(statement, found, definitions, room);
-      instances.push({ statement, variables: variablesIn(statement, found), executions });
+      instances.push(reservedInstance(room, statement, found, definitions));
+      if (room.executions < 0 && room.needsExecutions) return tooManyExecutions(statement);
     }
   } catch (error) {
     if (error instanceof LimitReached) return tooManyAssignments(placeOf(statement.terms[0]!));
@@ -129,23 +160,49 @@ function witnessExists(witness: IndexSum, { model, first }: Definitions): Clause
   };
 }
 
-/** Builds the executions of an instance for as long as there is room for them. */
-function build(
+function reservedInstance(
+  room: InstanceRoom,
+  statement: ChainStatement,
+  found: VariableAssignment,
+  definitions: Definitions,
+): StatementInstance {
+  const variables = variablesIn(statement, found);
+  if (room.executions < 0) return { statement, variables, executions: NONE };
+  const fitting = reserve(statement, found, definitions, room);
+  return new LazyInstance(statement, variables, builderOf(statement, fitting, definitions));
+}
+
+/** Takes room for an instance's executions, and returns the number of terms that fit. */
+function reserve(
   { patterns }: ChainStatement,
   { values, instanceOf }: VariableAssignment,
   definitions: Definitions,
   room: InstanceRoom,
-): StatementInstance['executions'] {
-  return patterns.map((pattern) => {
+): number {
+  let fitting = 0;
+  for (const pattern of patterns) {
     const instance =
       pattern &&
       (instanceOf(pattern) ??
         instantiate(pattern, { ...modelValues(definitions.model), ...values }, definitions));
-    if (instance?.kind !== 'existing') return undefined;
-    room.executions -= Math.max(1, instance.size / USUAL_SIZE);
-    const built = room.executions < 0 ? undefined : instance.build();
-    return built && 'inputs' in built ? built : undefined;
-  });
+    if (instance?.kind === 'existing') room.executions -= Math.max(1, instance.size / USUAL_SIZE);
+    if (room.executions >= 0) fitting++;
+  }
+  return fitting;
+}
+
+/** Returns a function that builds the executions of an instance's first terms. */
+function builderOf(
+  { patterns }: ChainStatement,
+  fitting: number,
+  definitions: Definitions,
+): ExecutionBuilder {
+  const execution = (pattern: ExecutionPattern, variables: IndexValues | undefined) =>
+    definitions.assignments.withoutCharge(() => executionOf(pattern, variables, definitions));
+  return (variables) =>
+    patterns.map((pattern, i) =>
+      pattern && i < fitting ? execution(pattern, variables) : undefined,
+    );
 }
 
 /** The steps of an instance. The builder explains why a term has no execution. */

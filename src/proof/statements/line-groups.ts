@@ -9,6 +9,7 @@ import {
   type InstanceList,
   type InstanceRoom,
   instancesWithin,
+  LazyInstance,
   MAX_EXECUTIONS,
 } from './instances.js';
 import type { ChainStatement } from './statement.js';
@@ -146,13 +147,15 @@ function asOne(lines: readonly InstanceList[], rows: readonly IndexValues[]): In
     inherited: [],
   };
   const lookups = lines.map(({ instances, statement: { variables } }) => {
-    const byKey = new Map(instances.map((it) => [keyOf(it.variables, variables), it.executions]));
+    const byKey = new Map(instances.map((it) => [keyOf(it.variables, variables), it]));
     return (row: IndexValues) => byKey.get(keyOf(row, variables))!;
   });
   const instances = rows.map((row) => {
-    const built = lookups.map((lookUp) => lookUp(row));
-    const executions = built.some((it) => it.length === 0) ? [] : built.flat();
-    return { statement, variables: statement.variables.length > 0 ? row : undefined, executions };
+    const variables = statement.variables.length > 0 ? row : undefined;
+    return new LazyInstance(statement, variables, () => {
+      const built = lookups.map((lookUp) => lookUp(row).executions);
+      return built.some((it) => it.length === 0) ? [] : built.flat();
+    });
   });
   return { statement, instances, capped: lines.flatMap((it) => it.capped) };
 }

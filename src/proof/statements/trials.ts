@@ -33,7 +33,7 @@ export class StatementTrials {
     readonly reading: Reading,
     readonly connector: Connector,
   ) {
-    this.#room = wholeRoom(new Assignments(definitions));
+    this.#room = { ...wholeRoom(new Assignments(definitions)), needsExecutions: true };
   }
 
   *of(statement: ChainStatement): Work<StatementTrial> {
@@ -64,7 +64,6 @@ export class StatementTrials {
     const list = yield* instancesWithin(room, statement, definitions);
     if ('kind' in list)
       return { verdict: list.diagnostic.code === 'chain.too-large' ? 'unknown' : 'no instance' };
-    if (room.executions < 0) return { verdict: 'unknown' };
     const instances = yield* withEllipses([list], definitions, reading.withoutNotes(), room);
     const stated = yield* checkInstances([instances], connector.model);
     const { faults, gaps, graph } = stated;
