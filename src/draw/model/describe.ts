@@ -14,12 +14,18 @@ const MAX_LISTED = 6;
 interface DescriptionOptions {
   readonly isSigned?: boolean | undefined;
   readonly names?: Names | undefined;
+  /** The number of messages, if the run was built without some of them. */
+  readonly messageCount?: number | undefined;
 }
 
 /** Describes a run in words, for readers who cannot see the diagram. */
 export function describe(
   run: Run,
-  { isSigned = false, names = DEFAULT_NAMES }: DescriptionOptions = {},
+  {
+    isSigned = false,
+    names = DEFAULT_NAMES,
+    messageCount = run.messages.length,
+  }: DescriptionOptions = {},
 ): string {
   const lost = lostByCrash(run);
   const events = run.events.flatMap((log, process) =>
@@ -27,7 +33,7 @@ export function describe(
   );
   const isQuiet = run.events.flat().every((event) => event.kind !== 'crash');
   return [
-    `${count(run.events.length, 'process')}, ${count(run.messages.length, 'message')}.`,
+    `${count(run.events.length, 'process')}, ${count(messageCount, 'message')}.`,
     ...valueSentence(run, names),
     ...(isQuiet && !run.byzantine ? ['No process crashes.'] : []),
     ...events,

@@ -194,6 +194,11 @@ export interface DiagramOptions {
   readonly senders?: ReadonlySet<number> | undefined;
   /** Draw every round and every message, however many there are. */
   readonly isComplete?: boolean | undefined;
+  /**
+   * How many messages the run was built without, and how many of those would have been arrows.
+   * @internal
+   */
+  readonly unbuilt?: { readonly messages: number; readonly arrows: number } | undefined;
 }
 
 /** If there are more messages than this, only the interesting ones are drawn. */
@@ -215,7 +220,7 @@ export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
   const { columns, isTimed } = builder.grid;
   const notes = [
     ...gapNotes(columns),
-    ...crowdNotes(arrows.length - drawn.length, run),
+    ...crowdNotes(arrows.length - drawn.length + (options.unbuilt?.arrows ?? 0), run),
     ...builder.fullTexts,
   ];
   const labels = options.labels ?? true;

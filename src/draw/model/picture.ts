@@ -16,6 +16,8 @@ export interface DrawnRun {
   readonly blank?: boolean | undefined;
   /** Whether messages are signed. A Byzantine process's messages are then not called forged. */
   readonly isSigned?: boolean | undefined;
+  /** @internal */
+  readonly unbuilt?: DiagramOptions['unbuilt'];
 }
 
 /** One diagram in a picture, with its name and its relation to the previous diagram. */
@@ -61,14 +63,16 @@ export interface PictureOptions
 
 /** A picture of a single run. */
 export function single(shown: DrawnRun, options: PictureOptions = {}): Picture {
-  const { run, name, blank, isSigned } = shown;
+  const { run, name, blank, isSigned, unbuilt } = shown;
   const drawn = diagram(run, {
     ...options,
     blank,
+    unbuilt,
     senders: chosenSenders(run, undefined, options),
   });
   const cell = { diagram: isSigned ? { ...drawn, isSigned } : drawn, name, relation: undefined };
-  const description = describe(run, { isSigned, names: options.names });
+  const messageCount = run.messages.length + (unbuilt?.messages ?? 0);
+  const description = describe(run, { isSigned, names: options.names, messageCount });
   return picture(name ?? 'A run', description, [cell], undefined, options);
 }
 

@@ -10,10 +10,18 @@ import type { Event, Message, Omitter, Run } from './run.js';
  * message is delivered.
  */
 export function unfold(execution: Execution, rounds: number): Run {
-  const unfolding = new Unfolding(execution);
+  return unfoldOnly(execution, rounds, () => true);
+}
+
+/** Like `unfold`, but the run has only the messages that are kept, and their events. */
+export function unfoldOnly(execution: Execution, rounds: number, isKept: MessageFilter): Run {
+  const unfolding = new Unfolding(execution, isKept);
   for (let round = 1; round <= rounds; round++) unfolding.addRound(round);
   return unfolding.run();
 }
+
+/** Is called once for each message, in the order in which they are sent. */
+type MessageFilter = (message: Message & { readonly round: number }) => boolean;
 
 /** An omission by a Byzantine process, in which the peers in `forged` get a forged message. */
 interface Tampering extends Omission {
@@ -29,7 +37,10 @@ class Unfolding {
   readonly #omissions: readonly Omission[];
   readonly #tamperings: readonly Tampering[];
 
-  constructor({ inputs, crashes, omissions = [] }: Execution) {
+  constructor(
+    { inputs, crashes, omissions = [] }: Execution,
+    readonly isKept: MessageFilter,
+  ) {
     this.#events = inputs.map((value) => [{ kind: 'init', value: String(value) }]);
     this.#crashes = new Map(crashes.map((crash) => [crash.process, crash]));
     this.#omissions = omissions.filter((it) => !isTampering(it));
@@ -66,15 +77,16 @@ class Unfolding {
     const tampered = tamperedBy(
       this.#tamperings.find((it) => it.process === from && it.round === round),
     );
-    for (const [to, inbox] of inboxes.entries()) {
+    for (let to = 0; to < inboxes.length; to++) {
       if (to === from) continue;
       const isCut = reached !== undefined && !reached.has(to);
       const kind = omitted.get(from * inboxes.length + to);
       const fate = isCut ? { lost: true } : fateOf(kind, tampered.get(to));
-      const message = this.#messages.length;
-      this.#messages.push({ from, to, round, ...fate });
+      const sent = fate ? { from, to, round, ...fate } : { from, to, round, lost: false };
+      if (!this.isKept(sent)) continue;
+      const message = this.#messages.push(sent) - 1;
       log.push({ kind: 'send', message });
-      if (!fate.lost) inbox.push(message);
+      if (!sent.lost) inboxes[to]!.push(message);
     }
     if (crash !== undefined) log.push({ kind: 'crash', round });
   }
@@ -91,12 +103,13 @@ function tamperedBy(it: Tampering | undefined): ReadonlyMap<number, Message['tam
   return new Map(it?.peers.map((to) => [to, it.forged[to] === undefined ? 'withheld' : 'forged']));
 }
 
+/** Undefined for a message that is delivered as usual. */
 function fateOf(
   omitted: OmissionKind | undefined,
   tampered: Message['tampered'],
-): Pick<Message, 'lost' | 'omitted' | 'tampered'> {
+): Pick<Message, 'lost' | 'omitted' | 'tampered'> | undefined {
   if (tampered) return { lost: tampered === 'withheld', tampered };
-  return omitted ? { lost: true, omitted } : { lost: false };
+  return omitted ? { lost: true, omitted } : undefined;
 }
 
 /** Which side omits each message. The message from `p` to `q` has the key p·n + q. */

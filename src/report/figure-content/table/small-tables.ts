@@ -1,7 +1,7 @@
+import { abridgedRun } from '../../../draw/model/abridged-run.js';
 import { decisionSentence } from '../../../draw/model/decision.js';
 import { type Picture, signOf, single } from '../../../draw/model/picture.js';
 import { type ChainTable, tableWords } from '../../../draw/table/chain-table.js';
-import { unfold } from '../../../model/events/unfold.js';
 import { textbookNameOf } from '../../../model/notation/textbook-name.js';
 import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
 import { count } from '../../../support/text/count.js';
@@ -141,7 +141,7 @@ function executionText(excerpt: Excerpt, options: TableOptions): Picture {
     ...lemmaPath(step, numbered),
   ];
   const picture = single(
-    { run: unfold(step.execution, model.rounds), name, blank },
+    { ...abridgedRun(model, step.execution, { ...options, blank }), name, blank },
     { ...options, remarks },
   );
   return { ...picture, caption: isSketch ? SKETCH_REMARK : undefined };
