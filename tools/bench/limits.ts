@@ -1,0 +1,50 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { measure } from './measure.js';
+
+/*
+ * `npm run bench -- limits` measures commands at and beyond the size limits. It exits with 1 if any
+ * has another outcome than expected, or takes too much processor time or memory.
+ */
+
+const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
+const MAX_MEBIBYTES = 250;
+const MAX_SECONDS = { refused: 1, done: 2 };
+
+const LOSSES = '00 p0/k..l ~ 00 p0/k..l';
+
+const COMMANDS: readonly (readonly [outcome: keyof typeof MAX_SECONDS, args: string[]])[] = [
+  ['done', words('draw α_1^1 -n 130 -f 128')],
+  ['done', words('draw α_1^1 -n 1000 -f 2')],
+  ['done', words('draw -n 1000 -f 998')],
+  ['done', words('explore -n 1000 -f 998 -o page.html')],
+  ['refused', words('draw α_1^1 -n 1000 -f 998')],
+  ['refused', words('draw -n 1000 -f 998 --link 5 -o link.svg')],
+  ['refused', words('draw -n 1000 -f 998 --levels -o levels.svg')],
+  ['refused', ['check', LOSSES, ...words('--failures message-loss -n 2 -f 1 -r 500')]],
+];
+
+const folder = mkdtempSync(join(tmpdir(), 'sameview-limits-'));
+const rows = [];
+try {
+  for (const [expected, args] of COMMANDS) {
+    const measured = await measure(process.execPath, [PROGRAM, ...args], folder, 10);
+    const { seconds, mebibytes = 0, output } = measured;
+    const outcome = output.includes('.too-large') ? 'refused' : 'done';
+    const passes =
+      outcome === expected && seconds <= MAX_SECONDS[expected] && mebibytes <= MAX_MEBIBYTES;
+    rows.push({ command: args.join(' '), outcome, seconds, MiB: Math.round(mebibytes), passes });
+  }
+} finally {
+  rmSync(folder, { recursive: true });
+}
+console.table(rows);
+if (rows.some((row) => !row.passes)) {
+  process.exitCode = 1;
+}
+
+function words(line: string): string[] {
+  return line.split(' ');
+}
