@@ -15,7 +15,6 @@ import {
   modelValues,
 } from '../../model/notation/index-expression.js';
 import { executionOf, instantiate } from '../../model/notation/instantiate.js';
-import type { ExecutionPattern } from '../../model/notation/pattern.js';
 import { type Invalid, invalid } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import { LimitReached, type Work } from '../../support/work.js';
@@ -56,8 +55,9 @@ export class LazyInstance implements StatementInstance {
     readonly statement: ChainStatement,
     readonly variables: IndexValues | undefined,
     build: ExecutionBuilder,
+    hasRoom = true,
   ) {
-    this.#executions = build;
+    this.#executions = hasRoom ? build : NONE;
   }
 
   get executions(): Executions {
@@ -100,13 +100,15 @@ export function* instancesWithin(
 ): Work<InstanceList | Invalid> {
   const { assignments } = room;
   const instances: StatementInstance[] = [];
+  const build = builderOf(statement, definitions);
   try {
     for (const found of assignments.of(constraintsOf(statement, definitions))) {
       if (found === undefined || room.instances % PAUSE_INTERVAL === 0) yield 0;
       if (found === undefined) continue;
       if (--room.instances < 0) return tooManyExecutions(statement);
-      instances.push(reservedInstance(room, statement, found, definitions));
-      if (room.executions < 0 && room.needsExecutions) return tooManyExecutions(statement);
+      const fits = reserve(statement, found, definitions, room);
+      if (!fits && room.needsExecutions) return tooManyExecutions(statement);
+      instances.push(new LazyInstance(statement, variablesIn(statement, found), build, fits));
     }
   } catch (error) {
     if (error instanceof LimitReached) return tooManyAssignments(placeOf(statement.terms[0]!));
@@ -160,48 +162,29 @@ function witnessExists(witness: IndexSum, { model, first }: Definitions): Clause
   };
 }
 
-function reservedInstance(
-  room: InstanceRoom,
-  statement: ChainStatement,
-  found: VariableAssignment,
-  definitions: Definitions,
-): StatementInstance {
-  const variables = variablesIn(statement, found);
-  if (room.executions < 0) return { statement, variables, executions: NONE };
-  const fitting = reserve(statement, found, definitions, room);
-  return new LazyInstance(statement, variables, builderOf(statement, fitting, definitions));
-}
-
-/** Takes room for an instance's executions, and returns the number of terms that fit. */
+/** Subtracts the sizes of an instance's executions from the room, and says whether they fit. */
 function reserve(
   { patterns }: ChainStatement,
   { values, instanceOf }: VariableAssignment,
   definitions: Definitions,
   room: InstanceRoom,
-): number {
-  let fitting = 0;
+): boolean {
+  if (room.executions < 0) return false;
   for (const pattern of patterns) {
     const instance =
       pattern &&
       (instanceOf(pattern) ??
         instantiate(pattern, { ...modelValues(definitions.model), ...values }, definitions));
     if (instance?.kind === 'existing') room.executions -= Math.max(1, instance.size / USUAL_SIZE);
-    if (room.executions >= 0) fitting++;
   }
-  return fitting;
+  return room.executions >= 0;
 }
 
-/** Returns a function that builds the executions of an instance's first terms. */
-function builderOf(
-  { patterns }: ChainStatement,
-  fitting: number,
-  definitions: Definitions,
-): ExecutionBuilder {
-  const execution = (pattern: ExecutionPattern, variables: IndexValues | undefined) =>
-    definitions.assignments.withoutCharge(() => executionOf(pattern, variables, definitions));
+/** Returns a function that builds the executions of a statement's instances. */
+function builderOf({ patterns }: ChainStatement, definitions: Definitions): ExecutionBuilder {
   return (variables) =>
-    patterns.map((pattern, i) =>
-      pattern && i < fitting ? execution(pattern, variables) : undefined,
+    definitions.assignments.withoutCharge(() =>
+      patterns.map((pattern) => pattern && executionOf(pattern, variables, definitions)),
     );
 }
 
