@@ -2,6 +2,7 @@ import { type Answer, combineAnswers, listedAnswers } from '../../report/answer.
 import { GENERATED } from '../../report/chain/check-answer.js';
 import type { Context } from '../framework/host/context.js';
 import { isFolder } from '../framework/host/files.js';
+import { performEach } from '../framework/host/perform.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
@@ -68,12 +69,11 @@ async function checkInputs(
     await context.note(`note: ${range.omission}\n`);
   }
 
-  const answers: CheckedProofs[] = [];
-  for (const path of paths.length > 0 ? paths : [undefined]) {
+  const task = { doing: 'checked', unit: 'files' };
+  return performEach(context, task, paths.length > 0 ? paths : [undefined], async (path) => {
     const proof = await findProof(context, 'check', path, requirement, paths);
-    answers.push(await checkProof(context, proof, request));
-  }
-  return answers;
+    return checkProof(context, proof, request);
+  });
 }
 
 /** Checks a proof for its one size, or for each size of a range. @throws CommandError */

@@ -4,6 +4,7 @@ import type { PageSubject } from '../../explorer/subject/subject.js';
 import type { Facts } from '../../report/answer.js';
 import { ringFacts } from '../../report/figure-content/facts.js';
 import { stepsFrom } from '../../similarity/chain/chain.js';
+import { runToEnd } from '../../support/work.js';
 
 /** What the page for a file shows, without its wording. */
 export function pageFacts(subject: PageSubject): Facts {
@@ -13,7 +14,7 @@ export function pageFacts(subject: PageSubject): Facts {
     case 'given': {
       const { verdict, model } = subject;
       const steps =
-        subject.gaps || subject.lemmas ? onPage(stepsFrom(chainOf(subject))) : undefined;
+        subject.gaps || subject.lemmas ? runToEnd(onPage(stepsFrom(chainOf(subject)))) : undefined;
       const executions = steps?.map((it) => it.text) ?? subject.executions;
       const witnesses = steps?.map((it) => it.witness ?? null) ?? subject.witnesses;
       const status =

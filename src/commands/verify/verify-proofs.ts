@@ -8,6 +8,7 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { ParsedOptions } from '../framework/declare/option-spec.js';
 import type { Context } from '../framework/host/context.js';
 import { isFolder } from '../framework/host/files.js';
+import { performEach } from '../framework/host/perform.js';
 import { sourceName } from '../framework/input/input.js';
 import { failedAnswer } from '../framework/output/failed-answer.js';
 import type { QuestionOptions } from '../model/question.js';
@@ -41,22 +42,24 @@ export async function verifyProofs(
     await context.note(`note: ${omission}\n`);
   }
 
-  const proofs: Answer[] = [];
+  const lists: (readonly string[])[] = [];
   const folders: Answer[] = [];
   let namesFiles = operands.length > 1;
   for (const operand of operands) {
     const listed = (await isFolder(context.files, operand))
       ? await proofsBelow(context, operand)
       : undefined;
-    for (const path of listed?.proofs ?? [operand]) {
-      proofs.push(await verifyProof(context, path, request));
-    }
+    lists.push(listed?.proofs ?? [operand]);
     for (const { folder, error } of listed?.errors ?? []) {
       folders.push(errorAnswer(folder, error));
     }
     namesFiles ||= listed !== undefined;
   }
 
+  const task = { doing: 'checked', unit: 'files' };
+  const proofs = await performEach(context, task, lists.flat(), (path) =>
+    verifyProof(context, path, request),
+  );
   return { ...verifyAnswer(proofs, folders, { namesFiles }), omission };
 }
 

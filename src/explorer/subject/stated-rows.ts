@@ -17,6 +17,7 @@ import {
   renumberingText,
 } from '../../report/figure-content/statement-rows.js';
 import type { Names } from '../../support/text/names.js';
+import type { Work } from '../../support/work.js';
 import { keySteps } from '../rows/proof-row.js';
 import { MAX_OWN_STOPS, type StatedRow, type StatedRowStep } from './subject.js';
 
@@ -37,18 +38,18 @@ const MAX_EXECUTIONS = 25;
  * The rows that `draw --levels` shows for a file's statements, if it has any. There is at most one
  * more than the tour visits, which shows that it skips some.
  */
-export function statedRows(
+export function* statedRows(
   { statements, gaps, first }: ChainContents,
   chain: WrittenChain,
   names: Names,
-): readonly StatedRow[] | undefined {
+): Work<readonly StatedRow[] | undefined> {
   const { model, steps, end } = chain;
   const whole = statements?.file;
   const file = whole && { ...whole, lists: whole.lists.slice(0, MAX_OWN_STOPS + 2) };
   const positions = gaps.map((it) => it.at);
-  const stated = steps[0] && fileStatements(file, [steps[0].execution, end], positions);
+  const stated = steps[0] && (yield* fileStatements(file, [steps[0].execution, end], positions));
   if (!stated) return undefined;
-  const spanOf = spanFinder(chain);
+  const spanOf = yield* spanFinder(chain);
   const explained = new Set<string | undefined>([undefined]);
   return stated.others.slice(0, MAX_OWN_STOPS + 1).map((example, i): StatedRow => {
     const definitions = definitionsFor(example, stated.definitions);
@@ -96,12 +97,12 @@ function definitionsFor(
 }
 
 /** Finds where the chain comes closest to taking a step, which it may take in either direction. */
-function spanFinder({
+function* spanFinder({
   model,
   steps,
   numberOf,
-}: WrittenChain): (from: Execution, to: Execution, isLink: boolean) => StatedRowStep['span'] {
-  const find = closestVisits(steps, model.rounds);
+}: WrittenChain): Work<(from: Execution, to: Execution, isLink: boolean) => StatedRowStep['span']> {
+  const find = yield* closestVisits(steps, model.rounds);
   return (from, to, isLink) => {
     const span = find(from, to);
     if (span === undefined) return undefined;

@@ -28,6 +28,10 @@ export interface ChainCheckOptions extends ChainRequest {
 }
 
 /** Runs long work in the way that the caller has asked for. */
-export async function run<T>(options: ChainCheckOptions, doing: string, work: Work<T>): Promise<T> {
+export async function run<T>(
+  options: Pick<ChainCheckOptions, 'perform'>,
+  doing: string,
+  work: Work<T>,
+): Promise<T> {
   return options.perform ? options.perform({ doing }, work) : runToEnd(work);
 }

@@ -10,7 +10,7 @@ import { linkReason } from '../../similarity/link/link-reason.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import type { Reading } from '../../support/input/reading.js';
 import { list } from '../../support/text/list.js';
-import type { Work } from '../../support/work.js';
+import { runToEnd, type Work } from '../../support/work.js';
 import { LabelReader } from '../read/labels.js';
 import { titleOf } from '../read/markup.js';
 import type { ReadStep } from '../read/step.js';
@@ -58,11 +58,11 @@ const CANDIDATES = 12;
  * gap. A single step that its neighbouring instances continue is shown with all of them.
  * @param gaps the positions of the gaps in the file's chain
  */
-function exampleOf(
+function* exampleOf(
   own: InstanceList,
   { builder, text }: Pick<FileInstances, 'builder' | 'text'>,
   gaps: readonly Position[] = [],
-): StatementExample {
+): Work<StatementExample> {
   const { statement } = own;
   const { model } = text.definitions;
   const read = (instance: StatementInstance): readonly ReadStep[] =>
@@ -76,13 +76,13 @@ function exampleOf(
   const along = statement.variables.find(
     (it) => seriesOf(candidates[0]!, it, own, read).length > 1,
   );
-  const { series, steps } = candidates
-    .map((instance) => {
-      const series = along ? seriesOf(instance, along, own, read) : [instance];
-      const steps = series.flatMap((it, i) => shown(it).slice(i === 0 ? 0 : 1));
-      return { series, steps, changes: visibleChanges(steps, model) };
-    })
-    .reduce((best, it) => (it.changes > best.changes ? it : best));
+  const rated = [];
+  for (const instance of candidates) {
+    const series = along ? seriesOf(instance, along, own, read) : [instance];
+    const steps = series.flatMap((it, i) => shown(it).slice(i === 0 ? 0 : 1));
+    rated.push({ series, steps, changes: yield* countVisibleChanges(steps, model) });
+  }
+  const { series, steps } = rated.reduce((best, it) => (it.changes > best.changes ? it : best));
   const values = Object.fromEntries(
     statement.variables.map((it) => [
       it,
@@ -110,11 +110,12 @@ export function* stepShownFor(
   const builder: FileInstances['builder'] = (consumer) =>
     new StepBuilder(definitions, reading, new LabelReader(consumer), () => false);
   const own = { statement, instances: wanted ? [wanted] : all, capped: [] };
-  const { steps, line } = exampleOf(own, { builder, text });
+  const { steps, line } = yield* exampleOf(own, { builder, text });
   const index = wanted
     ? steps.findLastIndex((it) => (it.at!.line - at.line || it.at!.column - at.column) <= 0)
     : steps.findIndex(
-        (_, i) => i > 0 && visibleChanges(steps.slice(i - 1, i + 1), definitions.model),
+        (_, i) =>
+          i > 0 && runToEnd(countVisibleChanges(steps.slice(i - 1, i + 1), definitions.model)),
       );
   const equation = wanted && equationAt(wanted, at, definitions.model);
   const ends = equation ?? steps.slice(Math.max(0, index - 1)).slice(0, 2);
@@ -202,12 +203,19 @@ function nearestToMiddle(instances: readonly StatementInstance[]): readonly Stat
     .map((it) => it.instance);
 }
 
-function visibleChanges(steps: readonly Pick<ExampleStep, 'execution'>[], model: Model): number {
+function* countVisibleChanges(
+  steps: readonly Pick<ExampleStep, 'execution'>[],
+  model: Model,
+): Work<number> {
   if (steps.some((it) => executionFault(model, it.execution))) return 0;
-  return steps.filter(
-    ({ execution }, i) =>
-      i > 0 && linkReason(compare(model, steps[i - 1]!.execution, execution)).changes.length > 0,
-  ).length;
+
+  let count = 0;
+  for (const [i, { execution }] of steps.entries()) {
+    const before = steps[i - 1]?.execution;
+    if (before && linkReason(compare(model, before, execution)).changes.length > 0) count++;
+    yield 0;
+  }
+  return count;
 }
 
 function exampleSteps(read: readonly ReadStep[], gaps: ReadonlySet<string>): ExampleStep[] {
@@ -234,16 +242,17 @@ function valuesKey({ variables = {} }: Pick<StatementInstance | Position, 'varia
 }
 
 /** The statements of a valid file. The one that says what its chain connects, if any, is apart. */
-export function examplesOf(
+export function* examplesOf(
   file: FileInstances,
   ends: readonly [Execution, Execution],
   gaps: readonly Position[],
-): {
+): Work<{
   readonly theorem: StatementExample | undefined;
   readonly others: readonly StatementExample[];
-} {
+}> {
   const { rounds } = file.text.definitions.model;
-  const all = file.lists.map((it) => exampleOf(it, file, gaps));
+  const all: StatementExample[] = [];
+  for (const instances of file.lists) all.push(yield* exampleOf(instances, file, gaps));
   const theorem = all.findLast(
     ({ steps }, i) =>
       file.lists[i]!.instances.length === 1 &&

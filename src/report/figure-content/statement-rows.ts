@@ -17,6 +17,7 @@ import { linkReason } from '../../similarity/link/link-reason.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import { list } from '../../support/text/list.js';
 import { type Names, processName } from '../../support/text/names.js';
+import type { Work } from '../../support/work.js';
 import { briefChanges, isStaleLabel } from './step-titles.js';
 
 /* Shows each statement of a file as a row of executions, in `draw --levels` and in the explorer. */
@@ -34,14 +35,14 @@ export interface FileStatements {
  * @param ends the first and last execution of the file's chain
  * @param gaps the positions of the gaps in that chain
  */
-export function fileStatements(
+export function* fileStatements(
   file: FileInstances | undefined,
   ends: readonly [Execution, Execution],
   gaps: readonly Position[],
-): FileStatements | undefined {
+): Work<FileStatements | undefined> {
   const [one, another] = file?.lists ?? [];
   if (!file || !(another || one?.statement.variables.length)) return undefined;
-  return { ...examplesOf(file, ends, gaps), definitions: definitionsIn(file) };
+  return { ...(yield* examplesOf(file, ends, gaps)), definitions: definitionsIn(file) };
 }
 
 export function definitionsIn(file: FileInstances | undefined): readonly StatementWords[] {

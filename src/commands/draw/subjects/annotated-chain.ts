@@ -13,6 +13,7 @@ import {
 import type { DrawnStatements } from '../../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
 import { once } from '../../../support/collections/lazy.js';
+import { runToEnd } from '../../../support/work.js';
 import { type DescribedChain, describedChain } from '../../chain/described-chain.js';
 import type { Context } from '../../framework/host/context.js';
 import { hasLevels } from '../figures/levels.js';
@@ -98,6 +99,8 @@ function statementsOf(described: DescribedChain): DrawnStatements | undefined {
   const { chain, status, statements, gaps = [], first = 0 } = described;
   const whole = new ProofLevel(chain);
   const gapPositions = gaps.map(({ at }) => at);
-  const stated = fileStatements(statements?.file, [whole.first, whole.last], gapPositions);
+  const stated = runToEnd(
+    fileStatements(statements?.file, [whole.first, whole.last], gapPositions),
+  );
   return stated && { ...stated, status, first };
 }

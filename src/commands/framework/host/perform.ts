@@ -47,6 +47,29 @@ export async function performWithinLimit<T>(
   }
 }
 
+/**
+ * Processes items in turn, and shows how many are done. Many short tasks need this, because none of
+ * them lasts long enough to show its own progress.
+ */
+export function performEach<Item, Result>(
+  system: System,
+  task: Omit<TaskDescription, 'total'>,
+  items: readonly Item[],
+  resultOf: (item: Item) => Promise<Result>,
+): Promise<readonly Result[]> {
+  async function* work(): AsyncWork<readonly Result[]> {
+    const results: Result[] = [];
+    for (const item of items) {
+      if (results.length > 0) {
+        yield results.length;
+      }
+      results.push(await resultOf(item));
+    }
+    return results;
+  }
+  return perform(system, { ...task, total: items.length }, work());
+}
+
 /** Minimum and maximum chunk size, in bytes. */
 const [MIN_CHUNK, MAX_CHUNK] = [1 << 9, 1 << 18];
 
