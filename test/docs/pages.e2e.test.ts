@@ -49,8 +49,8 @@ describe.each(PAGES)('the page %s', (page) => {
 
 const wordsIn = (page: string): number => textOf(page).match(/\S+/g)!.length;
 
-test('the README has at most 1,100 words, in lines of at most 100 characters', () => {
-  expect(wordsIn('README.md')).toBeLessThanOrEqual(1100);
+test('the README has at most 1,050 words, in lines of at most 100 characters', () => {
+  expect(wordsIn('README.md')).toBeLessThanOrEqual(1050);
   expect(textOf('README.md').match(/^.{101,}$/gmu)).toBeNull();
 });
 
