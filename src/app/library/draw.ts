@@ -2,6 +2,7 @@ import { usageError } from '../../commands/framework/command-error.js';
 import { textOf } from '../../commands/options/execution.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isExecution } from '../../model/notation/parse.js';
+import { wrongCallMessage } from '../../support/input/wrong-call.js';
 import type { DrawSettings } from './draw-settings.js';
 import { type CommandInput, type GivenProof, isStepList, proofInput } from './given-proof.js';
 import { memoryContext } from './memory-context.js';
@@ -22,6 +23,9 @@ export async function draw(
   const { drawFigure } = await import('../../commands/draw/draw-figure.js');
   const { renderedFigure } = await import('../../commands/framework/output/rendered-figure.js');
   try {
+    if (typeof subject === 'number') {
+      throw usageError(wrongCallMessage('draw'));
+    }
     assertKnownOptions('draw', options, Object(subject).model);
     const input = isProof(subject)
       ? proofInput('draw', subject, options)

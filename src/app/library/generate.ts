@@ -2,11 +2,13 @@ import { betweenChain } from '../../commands/chain/between-chain.js';
 import { problemChain } from '../../commands/chain/problem-chain.js';
 import { shortestChain } from '../../commands/chain/shortest-chain.js';
 import { chainWithoutSearch } from '../../commands/chain/strategy-chain.js';
+import { usageError } from '../../commands/framework/command-error.js';
 import { modelOf } from '../../commands/model/model-of.js';
 import { withRequiredProblem } from '../../commands/model/question.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Failures } from '../../kernel/model/model.js';
-import { type Chain, type IterableChain, type Step, Walk } from '../../similarity/chain/chain.js';
+import { type NamedChain, withNamedSteps } from '../../similarity/chain/chain.js';
+import { wrongCallMessage } from '../../support/input/wrong-call.js';
 import { runToEnd } from '../../support/work.js';
 import { asConstructed } from './given-proof.js';
 import { rethrow } from './options/program-words.js';
@@ -24,11 +26,6 @@ export interface GenerateSettings extends ModelSettings {
   readonly between?: readonly [from: string | Execution, to: string | Execution] | undefined;
 }
 
-/** A chain whose steps have the names that `sameview generate` prints, such as `α_1^0`. */
-interface NamedChain extends IterableChain {
-  [Symbol.iterator](): Iterator<Step & { readonly name: string }>;
-}
-
 /**
  * The chain that proves the lower bound, or one `between` two executions. Its steps are computed on
  * demand, as in `for (const { execution, witness, name } of chain)`, so it may have any length.
@@ -37,6 +34,9 @@ interface NamedChain extends IterableChain {
  */
 export function generate(options: SharedSettings<GenerateSettings>): NamedChain {
   try {
+    if (typeof options !== 'object') {
+      throw usageError(wrongCallMessage('generate'));
+    }
     assertKnownOptions('generate', options);
     return chainFor(options);
   } catch (error) {
@@ -50,34 +50,11 @@ function chainFor(options: SharedSettings<GenerateSettings>): NamedChain {
   const parsed = parsedOptions('generate', own);
   const { processes = options.n, faulty = options.f, strategy, first } = parsed;
   const model = withRequiredProblem(modelOf({ ...parsed, processes, faulty }), parsed);
-  if (between) return withNames(runToEnd(betweenChain(model, between, { strategy, first })).chain);
+  if (between)
+    return withNamedSteps(runToEnd(betweenChain(model, between, { strategy, first })).chain);
   const constructed = chainWithoutSearch(model, parsed);
-  if (constructed) return asConstructed(withNames(constructed), own);
-  return withNames(runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)));
-}
-
-function withNames(chain: Chain): NamedChain {
-  return { ...chain, [Symbol.iterator]: namedSteps };
-}
-
-/**
- * Yields the chain's steps with their names. A name takes several times as long as its step, so it
- * is only computed if it is read.
- */
-function* namedSteps(this: Chain): Generator<Step & { readonly name: string }> {
-  const walk = new Walk(this, 0n);
-  let count = 0;
-  const nameAt = (index: number): string =>
-    (index === count ? walk : new Walk(this, BigInt(index))).name;
-  for (let step: Step | undefined = walk.current; step !== undefined; step = walk.next()) {
-    const index = count;
-    yield {
-      execution: step.execution,
-      witness: step.witness,
-      get name() {
-        return nameAt(index);
-      },
-    };
-    count++;
-  }
+  if (constructed) return asConstructed(withNamedSteps(constructed), own);
+  return withNamedSteps(
+    runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)),
+  );
 }

@@ -1,3 +1,4 @@
+import { assertCall } from '../../support/input/wrong-call.js';
 import type { Picture } from '../model/picture.js';
 import { padded, proseBlock, stack, textBlock } from './arrange.js';
 import { cellRows } from './cells.js';
@@ -39,6 +40,7 @@ const FONTS = {
  * below.
  */
 export function layOutPicture(picture: Picture, options: SheetOptions = {}): Figure {
+  assertCall('layOutPicture', picture?.cells);
   const size = options.size ?? (isLarge(picture) ? 'compact' : 'full');
   const limit = (options.width ?? WIDTH) - 2 * MARGIN;
   const { space, stroke } = FONTS[size];

@@ -1,5 +1,6 @@
 import type { Run } from '../../model/events/run.js';
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 import { count, plural } from '../../support/text/count.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
 import { changes } from './changes.js';
@@ -63,6 +64,7 @@ export interface PictureOptions
 
 /** A picture of a single run. */
 export function single(shown: DrawnRun, options: PictureOptions = {}): Picture {
+  assertCall('runPicture', shown?.run);
   const { run, name, blank, isSigned, unbuilt } = shown;
   const drawn = diagram(run, {
     ...options,
@@ -89,10 +91,9 @@ export interface DrawnLink {
  * A picture of a link's two executions. It marks their differences and highlights the witness's
  * view.
  */
-export function link(
-  { first, second, relation, differ }: DrawnLink,
-  options: PictureOptions = {},
-): Picture {
+export function link(shown: DrawnLink, options: PictureOptions = {}): Picture {
+  assertCall('linkPicture', shown?.first?.run);
+  const { first, second, relation, differ } = shown;
   const signAt = (process: number): Row['sign'] => {
     if (differ.includes(process)) return '≠';
     return relation.kind === 'similar' && process === relation.witness ? '=' : undefined;
@@ -164,6 +165,7 @@ export interface DrawnStep extends DrawnRun {
  * one.
  */
 export function strip(steps: readonly DrawnStep[], options: PictureOptions = {}): Picture {
+  assertCall('chainPicture', Array.isArray(steps) && steps.every((step) => step.run));
   const cells = steps.map((step, i) => stripCell(step, steps[i - 1], steps[i + 1], options));
   const [first] = steps;
   const title = stripTitle(steps.map((it) => it.name));

@@ -1,4 +1,5 @@
 import stringWidth from 'fast-string-width';
+import { assertCall } from '../../support/input/wrong-call.js';
 import { abbreviated } from '../../support/text/count.js';
 import { unspacedLines } from '../../support/text/unspaced.js';
 import { evenFlow, flow } from '../layout/arrange.js';
@@ -34,6 +35,7 @@ const MIN_NAME_WIDTH = 16;
 
 /** Renders a picture as plain text, followed by its legend and notes. */
 export function text(picture: Picture, options: TextOptions = {}): string {
+  assertCall('toText', picture?.cells);
   const { width = 80, ascii = false } = options;
   const glyphs = ascii ? ASCII : UNICODE;
   const wrap = picture.isChain ? evenFlow : flow;

@@ -1,3 +1,4 @@
+import { assertCall } from '../../support/input/wrong-call.js';
 import type { Figure, Item, LineItem, Point, SimpleItem, TextItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, type ItemLook, lookName, lookOf } from '../layout/looks.js';
 import { arrowHead, decimal } from '../layout/plane.js';
@@ -20,6 +21,7 @@ export const UNIT = 0.75;
 
 /** Renders a figure as TikZ, typesetting execution and process names as mathematics. */
 export function tikz(figure: Figure, options: TikzOptions = {}): string {
+  assertCall('toTikz', figure?.items);
   return options.standalone
     ? tikzPages([figure], options)
     : fragment(['\\noindent', ...pictureOf(figure, options)]);

@@ -1,5 +1,6 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 import type { Event, Message, Omitter, Run } from './run.js';
 
 /**
@@ -10,6 +11,7 @@ import type { Event, Message, Omitter, Run } from './run.js';
  * message is delivered.
  */
 export function unfold(execution: Execution, rounds: number): Run {
+  assertCall('unfold', execution?.inputs);
   return unfoldOnly(execution, rounds, () => true);
 }
 

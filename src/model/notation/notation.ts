@@ -1,5 +1,6 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import { MAX_PROCESSES, type Path } from '../../kernel/model/model.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
 import { byzantineIn, type Forgery } from '../failures/adversary.js';
 import {
@@ -31,6 +32,7 @@ export type Notation =
  * @param maxFailures the maximum number of crashes, and of omissions, to write
  */
 export function formatExecution(execution: Execution, maxFailures?: number): string {
+  assertCall('formatExecution', execution?.inputs);
   return formatNumbered(execution, 0, maxFailures);
 }
 

@@ -1,6 +1,7 @@
 import type { Crash, Execution, Omission, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { withFailures } from '../../model/failures/omissions.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 import { DEFAULT_NAMES, type Names } from '../../support/text/names.js';
 import {
   type Change,
@@ -59,6 +60,43 @@ export function iterable(chain: Chain): IterableChain {
 
 function ownSteps(this: Chain): Generator<Step> {
   return stepsFrom(this);
+}
+
+/** A step with the name that `sameview generate` prints, such as `α_1^0`. */
+export interface NamedStep extends Step {
+  readonly name: string;
+}
+
+/** A chain whose steps have names. */
+export interface NamedChain extends IterableChain {
+  [Symbol.iterator](): Iterator<NamedStep>;
+}
+
+/** Returns the same chain, with a name in each step. */
+export function withNamedSteps(chain: Chain): NamedChain {
+  return { ...chain, [Symbol.iterator]: namedSteps };
+}
+
+/**
+ * Yields the chain's steps with their names. A name takes several times as long as its step, so it
+ * is only computed if it is read.
+ */
+function* namedSteps(this: Chain): Generator<NamedStep> {
+  const walk = new Walk(this, 0n);
+  let count = 0;
+  const nameAt = (index: number): string =>
+    (index === count ? walk : new Walk(this, BigInt(index))).name;
+  for (let step: Step | undefined = walk.current; step !== undefined; step = walk.next()) {
+    const index = count;
+    yield {
+      execution: step.execution,
+      witness: step.witness,
+      get name() {
+        return nameAt(index);
+      },
+    };
+    count++;
+  }
 }
 
 /**
@@ -262,9 +300,17 @@ export function changesSoFar({
   return isReversal ? [...effect(derivation), ...until(parts.length - next)] : until(next);
 }
 
-/** Returns execution `i` (0 ≤ i ≤ length), with the witness of the link that leads to it. */
-export function at(chain: Chain, i: bigint): Step {
-  return new Walk(chain, i).current;
+/**
+ * Returns execution `i` (0 ≤ i ≤ length), with the witness of the link that leads to it. This is
+ * the step that a loop over the chain yields, so it has a name if those steps do.
+ */
+export function at(chain: NamedChain, i: bigint): NamedStep;
+export function at(chain: Chain, i: bigint): Step;
+export function at(chain: Chain, i: bigint): Step | NamedStep {
+  assertCall('stepAt', chain?.derivation && (typeof i === 'bigint' || !i));
+  const walk = new Walk(chain, i);
+  const hasNames = Symbol.iterator in chain && chain[Symbol.iterator] === namedSteps;
+  return hasNames ? { ...walk.current, name: walk.name } : walk.current;
 }
 
 /** Yields the executions of a chain, starting at index `from`. */

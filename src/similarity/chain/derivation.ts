@@ -1,4 +1,5 @@
 import type { Crash } from '../../kernel/model/execution.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 import { DEFAULT_NAMES, type Names } from '../../support/text/names.js';
 import { type Change, inverted } from './change.js';
 import { named, reversedAction, type StepAction } from './step-action.js';
@@ -82,6 +83,7 @@ export function crashChange(process: number, from?: Crash, to?: Crash, receiver?
 }
 
 export function length(derivation: Derivation): bigint {
+  assertCall('countLinks', derivation?.kind);
   if (derivation.kind === 'link') return 1n;
   return derivation.kind === 'lemma' ? derivation.length : derivation.of.length;
 }

@@ -2,6 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { hasTextbookExecution, textbookExecution } from '../../model/notation/textbook-name.js';
 import { withRounds } from '../../model/variant.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 
 /**
  * The lecture's execution α_j^i. The first i inputs are 1, and p_i crashes in round 1 without
@@ -10,8 +11,10 @@ import { withRounds } from '../../model/variant.js';
  */
 export function alpha(
   given: Omit<Model, 'rounds'> & Partial<Model>,
-  { i, j = 0 }: { i: number; j?: number },
+  indices: { i: number; j?: number },
 ): Execution {
+  assertCall('alpha', given?.n !== undefined && indices?.i !== undefined);
+  const { i, j = 0 } = indices;
   const model = withRounds(given);
   const name = { letter: 'α', i, j } as const;
   if ([i, j].every(Number.isInteger) && hasTextbookExecution(name, model))

@@ -2,6 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { FailureKind } from '../../model/failures/failure-kind.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { withRounds } from '../../model/variant.js';
+import { assertCall } from '../../support/input/wrong-call.js';
 import { type Chain, type IterableChain, iterable } from '../chain/chain.js';
 import { crashChain } from './crash-chain.js';
 import { lossChain } from './loss-chain.js';
@@ -14,6 +15,7 @@ import { notProvable, whyNotBuildable } from './provable.js';
  * @throws RangeError if there is no such chain; call `notBuilt` first
  */
 export function textbook(given: Omit<Model, 'rounds'> & Partial<Model>): IterableChain {
+  assertCall('textbook', given?.n !== undefined);
   const model = withRounds(given);
   const refused = notProvable(model) ?? whyNotBuildable('textbook', model);
   if (refused) throw new RangeError(refused.message);

@@ -1,6 +1,7 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../../model/failures/omissions.js';
 import { withRounds } from '../../../model/variant.js';
+import { assertCall } from '../../../support/input/wrong-call.js';
 import { type IterableChain, iterable } from '../../chain/chain.js';
 import type { Change, Lemma, Link } from '../../chain/derivation.js';
 import { LEMMA_NAMES } from '../../chain/name.js';
@@ -15,6 +16,7 @@ import { bestSplit } from './split.js';
  * @throws RangeError if there is no such chain; call `notBuilt` first
  */
 export function short(given: Omit<Model, 'rounds'> & Partial<Model>): IterableChain {
+  assertCall('shortChain', given?.n !== undefined);
   const model = withRounds(given);
   const refused = notProvable(model) ?? whyNotBuildable('short', model);
   if (refused) throw new RangeError(refused.message);
