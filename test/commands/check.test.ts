@@ -72,7 +72,9 @@ describe('check', () => {
       expect(stdout).toMatch(/… {2,}18 more/);
       expect(stdout).toMatch(/round 21 .*← first difference/);
       expect(stdout.match(/^ {2}round \d+ /gm)).toHaveLength(5);
-      expect(stdout.split('\n').length).toBeLessThan(24);
+      const linesOfLongNames = /^ {2}first {3}0.*\n {2}second {2}0.*\n\n/m;
+      expect(stdout).toMatch(linesOfLongNames);
+      expect(stdout.replace(linesOfLongNames, '').split('\n').length).toBeLessThan(24);
     },
   );
 
