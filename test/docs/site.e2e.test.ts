@@ -199,7 +199,7 @@ test('a tutorial command can be copied, and opens in the playground', async (con
   await block.locator('button.copy').click();
   await block.locator('.copied').waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    'sameview check mine.proof',
+    'sameview check mine.proof | head -12',
   );
   const [playground] = await Promise.all([
     page.waitForEvent('popup'),
