@@ -18,6 +18,7 @@ const TOOLS = {
   C: { commands: ['cc', 'gcc', 'clang'], packages: 'gcc' },
   CaDiCaL: { commands: ['cadical'], packages: 'cadical' },
   MiniSat: { commands: ['minisat'], packages: 'minisat' },
+  Git: { commands: ['git'], packages: 'git' },
   Graphviz: { commands: ['dot'], packages: 'graphviz' },
   Inkscape: { commands: ['inkscape'], packages: 'inkscape' },
   LibreOffice: { commands: ['soffice'], packages: 'libreoffice-draw' },

@@ -1,0 +1,103 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { emptyFolder, PROGRAM, ROOT, writerIn } from '../folder.js';
+import { tool } from '../tool.js';
+
+const guide = readFileSync(`${ROOT}docs/how-to/ci.md`, 'utf8');
+const folder = emptyFolder();
+const write = writerIn(folder);
+
+/** Hides the user's git configuration, and the repository of a hook that runs the tests. */
+const env = { PATH: process.env['PATH'], HOME: folder, GIT_CONFIG_NOSYSTEM: '1' };
+
+/** Returns the first code block after a text in the guide. */
+function blockAfter(text: string): string {
+  const start = guide.indexOf(text);
+  const [, block] = /^```.+\n([^`]+)^```$/m.exec(guide.slice(start)) ?? [];
+  if (start < 0 || block === undefined) {
+    throw new Error(`the guide has no code block after "${text}"`);
+  }
+  return block;
+}
+
+/** Runs a recipe without `set -e`, because not every CI system stops at the first failure. */
+function run(recipe: string) {
+  const definition = `sameview() { "${process.execPath}" "${PROGRAM}" "$@"; }`;
+  return spawnSync('sh', ['-c', `${definition}\n${recipe}`], {
+    cwd: folder,
+    encoding: 'utf8',
+    env,
+  });
+}
+
+const PROOF = blockAfter('Put your finished proofs');
+
+describe('the command for scenarios', () => {
+  const recipe = blockAfter('`scenarios` _replays_');
+
+  beforeEach(() => {
+    write('checks/too-fast.chain', blockAfter('## Replay scenarios'));
+  });
+
+  test('passes for the wrong proof in the guide', () => {
+    expect(run(recipe).status).toBe(0);
+  });
+
+  test('fails on a mistake in a comment that would be forgiven', () => {
+    write('checks/new.chain', `# expect: pass\n${PROOF}`);
+    expect(run(recipe)).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('scenario.missing'),
+    });
+  });
+
+  test('fails on an unfinished proof that is only expected to exit with 0', () => {
+    write('checks/half.chain', 'n=3 f=1\nα^0 ~ α_1^0');
+    write('checks/scenario.json', { run: 'check half.chain', expect: { exit: 0 } });
+    expect(run(recipe)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('claim.unproven'),
+    });
+  });
+});
+
+describe('the recipe that keeps a figure current', () => {
+  const recipe = blockAfter('## Keep a figure current');
+
+  function commit(path: string): void {
+    const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
+    execFileSync('git', ['add', path], { cwd: folder, env });
+    execFileSync('git', [...author, 'commit', '--message', path], { cwd: folder, env });
+  }
+
+  beforeEach((context) => {
+    tool('Git', context);
+    write('proof.chain', PROOF);
+    expect(run('git init && sameview draw proof.chain -o proof.svg').status).toBe(0);
+    commit('proof.chain');
+  });
+
+  test('passes for a current figure', () => {
+    commit('proof.svg');
+    expect(run(recipe).status).toBe(0);
+  });
+
+  test('fails for a stale figure', () => {
+    commit('proof.svg');
+    write('proof.chain', PROOF.replace('n=4', 'n=3'));
+    commit('proof.chain');
+    expect(run(recipe)).toMatchObject({ status: 1, stdout: expect.stringContaining('+<svg') });
+  });
+
+  test('fails for a figure that was never committed', () => {
+    expect(run(recipe)).toMatchObject({ status: 1, stderr: expect.stringContaining('proof.svg') });
+  });
+
+  test('fails if the figure cannot be drawn', () => {
+    commit('proof.svg');
+    write('proof.chain', 'not a proof');
+    commit('proof.chain');
+    expect(run(recipe).status).toBe(2);
+  });
+});
