@@ -82,6 +82,39 @@ describe('check', () => {
   );
 });
 
+describe('a check of a malformed chain', () => {
+  const MALFORMED = 'n=3 f=1\n000\n~ 0x0\n';
+  const checkInput = (shard: string, stdin: string) =>
+    sameview(`check - --shard ${shard} --result ${at('1.json')}`, { stdin });
+  const acceptInput = async (shard: string) =>
+    checkInput(shard, (await sameview(`generate -n 3 -f 1 --shard ${shard}`)).stdout);
+
+  test('rejects the earlier result of its shard, until the chain is repaired', async () => {
+    await acceptInput('1/1');
+    const { exit, stderr } = await checkInput('1/1', MALFORMED);
+    expect(exit).toBe(2);
+    expect(stderr).toContain('1.json now rejects this shard');
+    expect(await sameview(`merge ${folder}`)).toMatchObject({
+      exit: 1,
+      stdout: expect.stringContaining('shard 1/1 was rejected: format.syntax'),
+    });
+
+    await acceptInput('1/1');
+    expect((await sameview(`merge ${folder}`)).exit).toBe(0);
+  });
+
+  test.each([
+    ['the result of another shard', () => acceptInput('2/2')],
+    ['the result of a generated chain', () => checkShard(1, 2)],
+    ['a file that is no result', async () => writeFileSync(at('1.json'), '{"my": "notes"}')],
+  ])('keeps %s', async (_, writeEarlier) => {
+    await writeEarlier();
+    const earlier = textOf('1.json');
+    expect((await checkInput('1/2', MALFORMED)).exit).toBe(2);
+    expect(textOf('1.json')).toBe(earlier);
+  });
+});
+
 /** What merging adds to the verdict on the whole chain. */
 function trusting<T extends { readonly stdout: string }>(results: number, whole: T): T {
   const stdout = whole.stdout.replace(GENERATED, `, merged from ${results} trusted results`);
