@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bundledNamed } from '../../src/app/cli/commands/scenarios/bundled.js';
@@ -60,6 +60,23 @@ test('a scenario with another name is replayed, unless one takes it as input', a
   });
   write('scenario.json', { run: 'check second.json', expect: { exit: 2 } });
   expect((await sameview(['scenarios', folder])).stdout).toContain('all as expected: 1 scenario\n');
+});
+
+test('a named proof must be a scenario, even if its folder is named too', async () => {
+  write('scenario.json', MINIMAL);
+  const proof = write('plain.chain', 'n=3 f=1\n000\n');
+  expect((await sameview(['scenarios', folder])).exit).toBe(0);
+
+  const { exit, stdout } = await sameview(['scenarios', folder, proof]);
+  expect(exit).toBe(1);
+  expect(stdout).toContain('1 of 2 scenarios failed');
+});
+
+test('a scenario is replayed once, however its path is spelled', async () => {
+  const manifest = write('scenario.json', MINIMAL);
+  const spellings = [folder, `${folder}/./scenario.json`, relative('.', manifest)];
+  const { stdout } = await sameview(['scenarios', ...spellings]);
+  expect(stdout).toContain('all as expected: 1 scenario\n');
 });
 
 test('a scenario without an exit code expects 0', async () => {
