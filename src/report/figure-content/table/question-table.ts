@@ -65,15 +65,20 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const argument = [...usual.lead, ...(isCarried ? [LINK_RULE] : [])].join(' ');
   const lead = [argument, taskOf(cells, options)].filter(Boolean);
   const caption = isCarried ? (decided.conclusion ?? OUTLOOK) : undefined;
-  const content = { title: usual.title, lead, caption, steps, rows: [shown.row] };
-  const table = excerptTable(excerpt, content, unmarked);
+  const content = { title: usual.title, lead, caption, steps };
+  const table = excerptTable(excerpt, { ...content, rows: [shown.row] }, unmarked);
+
+  // A solution has the question's text above its cells, so that they stay in place.
+  const rules = excerptTable(excerpt, { ...content, rows: [question] }, unmarked).notes;
+  const solutionRules = table.notes.filter((note) => !rules.includes(note));
+
   const filledIn = { ...withoutBlanks(options), solvedIndices: options.blankIndices };
   const elsewhere = options.solution ? yield* chainTable(excerpt, filledIn) : usual;
   return {
     ...table,
     // Students must know which messages are left out before they draw.
-    lead: [...table.lead, ...table.notes.map(sentenceOf)],
-    notes: shown.notes,
+    lead: [...table.lead, ...rules.map(sentenceOf)],
+    notes: [...solutionRules.map((rule) => `in this solution, ${rule}`), ...shown.notes],
     hasLargeCells: true,
     scenes: elsewhere.scenes,
     inText: () => elsewhere,

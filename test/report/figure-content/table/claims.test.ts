@@ -313,7 +313,9 @@ slowLaw(
     expect(arrowsOf(asked!)).toEqual(arrowsOf(other!));
     const cells = asked!.rows.flatMap((row) => row.cells.filter((it) => it.summary));
     const given = cells.map((it) => ({ ...it, relation: undefined }));
-    expectTrueCells({ ...asked!, rows: [{ ...asked!.rows[0]!, cells: given }] }, chain);
+    // A question states the rules for its undrawn messages above the cells.
+    const notes = [...asked!.lead, ...asked!.notes];
+    expectTrueCells({ ...asked!, notes, rows: [{ ...asked!.rows[0]!, cells: given }] }, chain);
   },
 );
 
