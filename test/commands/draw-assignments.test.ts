@@ -101,7 +101,9 @@ test('a solution names every witness, and in text it is the figure without blank
 test('a note says how to get larger blanks if the chain is too long for them', async () => {
   const noteFor = async (strip: string) =>
     (await sameview(`draw -n 4 -f 1 --strip ${strip} --blank-witnesses --format svg`)).stderr;
-  expect(await noteFor('0..16')).toContain('at most 16 executions with --strip');
+  expect(await noteFor('0..16')).toBe(
+    'note: for larger blanks, select at most 16 executions with --strip\n',
+  );
   expect(await noteFor('0..15')).toBe('');
 });
 

@@ -40,7 +40,9 @@ function notesOnSmallBlanks({ steps }: Excerpt, { style, format }: DrawRequest):
   if (!isForPaper || !hasBlanks(style) || steps.length <= MAX_QUESTION_EXECUTIONS) {
     return [];
   }
-  return [`for larger blanks, select at most ${MAX_QUESTION_EXECUTIONS} executions with --strip`];
+  return [
+    `note: for larger blanks, select at most ${MAX_QUESTION_EXECUTIONS} executions with --strip\n`,
+  ];
 }
 
 /**
