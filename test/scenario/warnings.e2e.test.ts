@@ -123,6 +123,17 @@ test.each(['', '-n 3..4', '../../whole.chain'])(
   },
 );
 
+test('a warning about a skipped file cancels a strict update too', async () => {
+  const manifest = scenario('skipped', 'check -n 3 -f 1', { exit: 1 });
+  write('skipped/other.json', JSON.stringify({ run: 'check -n 3 -f 1', expect: {} }));
+  const before = readFileSync(manifest, 'utf8');
+
+  const { exit, stderr } = await replay('skipped', '--update', '--strict');
+  expect(exit).toBe(1);
+  expect(stderr).toContain('scenario.skipped');
+  expect(readFileSync(manifest, 'utf8')).toBe(before);
+});
+
 test('a fresh recording expects the warning about its own late deadline', async () => {
   await sameview(`new scenario ${folder}/late -- check -n 4 -f 2 --deadline 1,2,3`);
   expect((await replay('late', '--strict')).exit).toBe(0);

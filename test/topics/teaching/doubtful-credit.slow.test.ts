@@ -37,6 +37,11 @@ test.each([
     [PROOF.slice(0, 8), PROOF.slice(10, 14), PROOF.slice(17, 22)],
     50,
   ],
+  [
+    'unconnected links that earn as much as those at the end',
+    [PROOF.slice(7, 12), PROOF.slice(15, 19), PROOF.slice(21)],
+    50,
+  ],
   ['a slip near each end', [PROOF.toSpliced(26, 2).toSpliced(1, 2)], 78.57],
 ])('an answer with %s keeps its grade', async (_, pieces, points) => {
   const { totals } = await gradeAnswer(1, pieces.map((piece) => piece.join(' ~ ')).join('\n'));
