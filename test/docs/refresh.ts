@@ -51,7 +51,7 @@ function writeProgram(path: string, command: string): void {
   writeFileSync(path, `#!/bin/sh\nexec ${command}\n`, { mode: 0o755 });
 }
 
-/** A part of a page: a block, or what stands between two of them. */
+/** Refreshes a part of a page, which is either a block or the text between two blocks. */
 async function refreshed(part: string, folder: string): Promise<string> {
   const [, kind, name = '', body = ''] = BLOCK.exec(part) ?? [];
   if (kind === 'console') return `\`\`\`console\n${await rerun(body, folder)}\`\`\``;

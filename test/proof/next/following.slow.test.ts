@@ -14,7 +14,7 @@ import { draws, largest, law } from '../../law.js';
 const SMALL = [modelOf(3, 1), modelOf(4, 1), modelOf(5, 1), modelOf(4, 2)];
 const MODELS = [...SMALL, modelOf(5, 2), ...largest(modelOf(5, 3))];
 
-/** The most links that any of these proofs needs, so that a loop of advice fails the test. */
+/** No proof for these models needs this many links, so a loop of advice fails the test. */
 const MAX_LINKS = 4000;
 
 const attempts = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat(), fc.nat()), {

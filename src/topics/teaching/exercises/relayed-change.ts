@@ -1,6 +1,7 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { unfold } from '../../../model/events/unfold.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import type { ExerciseSource, ExerciseSteps } from '../exercise.js';
 import { comparisons, longSegment, witnesses } from './chain-steps.js';
 import { sendersTo } from './view-exercise.js';
@@ -32,29 +33,37 @@ export function relayedChange(source: ExerciseSource, links: number): RelayedCha
   for (let i = 0; i < MAX_TRIES; i++) {
     // Silencing a process and restoring it takes fewer than 2n links.
     const segment = longSegment(source, links + 2 * model.n);
-    const before = segment.slice(0, linksBefore + 1);
-    const start = segment[linksBefore];
-    for (const [at, end] of segment.slice(0, segment.length - linksAfter).entries()) {
-      if (start === undefined || at <= linksBefore) {
-        continue;
-      }
-      const listener = toldProcess(model, start.execution, end.execution);
-      const detour =
-        listener === undefined
-          ? undefined
-          : detourFor(model, listener, start.execution, end.execution);
-      if (detour !== undefined) {
-        const after = [
-          { ...end, witness: listener },
-          ...segment.slice(at + 1, at + 1 + linksAfter),
-        ];
-        const repair = detour.map((step) => ({ ...start, ...step }));
-        return {
-          invalidSteps: [...before, ...after],
-          validSteps: [...before, ...repair, ...after],
-        };
-      }
+    const change = changeIn(model, segment, linksBefore, linksAfter);
+    if (change) {
+      return change;
     }
+  }
+  return undefined;
+}
+
+/** Makes the invalid link after the first `linksBefore` links, and skips as little as possible. */
+function changeIn(
+  model: Model,
+  segment: ExerciseSteps,
+  linksBefore: number,
+  linksAfter: number,
+): RelayedChange | undefined {
+  for (let at = linksBefore + 1; at < segment.length - linksAfter; at++) {
+    const start = itemAt(segment, linksBefore);
+    const end = itemAt(segment, at);
+    const listener = toldProcess(model, start.execution, end.execution);
+    if (listener === undefined) {
+      continue;
+    }
+    const detour = detourFor(model, listener, start.execution, end.execution);
+    if (detour === undefined) {
+      continue;
+    }
+
+    const before = segment.slice(0, linksBefore + 1);
+    const repair = detour.map((step) => ({ ...start, ...step }));
+    const after = [{ ...end, witness: listener }, ...segment.slice(at + 1, at + 1 + linksAfter)];
+    return { invalidSteps: [...before, ...after], validSteps: [...before, ...repair, ...after] };
   }
   return undefined;
 }
