@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,27 +15,48 @@ const MAX_MEBIBYTES = 250;
 const MAX_SECONDS = { refused: 1, done: 2 };
 
 const LOSSES = '00 p0/k..l ~ 00 p0/k..l';
+const PROOF = `sameview/chain 1
+n=4 f=1
+α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}
+`;
 
-const COMMANDS: readonly (readonly [outcome: keyof typeof MAX_SECONDS, args: string[]])[] = [
+type Command = readonly [outcome: keyof typeof MAX_SECONDS, args: string[], maxSeconds?: number];
+
+const COMMANDS: readonly Command[] = [
   ['done', words('draw α_1^1 -n 130 -f 128')],
   ['done', words('draw α_1^1 -n 1000 -f 2')],
   ['done', words('draw -n 1000 -f 998')],
   ['done', words('explore -n 1000 -f 998 -o page.html')],
+  ['done', words('view α_1^1 -n 1000 -f 1')],
+  ['done', words('draw proof.chain -n 20')],
+  // All 26,166 links are read, checked and compared with the generated chain.
+  ['done', words('draw saved.chain'), 4],
   ['refused', words('draw α_1^1 -n 1000 -f 998')],
   ['refused', words('draw -n 1000 -f 998 --link 5 -o link.svg')],
   ['refused', words('draw -n 1000 -f 998 --levels -o levels.svg')],
   ['refused', ['check', LOSSES, ...words('--failures message-loss -n 2 -f 1 -r 500')]],
+  ['refused', words('check proof.chain -n 400')],
+  ['refused', words('check proof.chain -n 1000')],
+  ['refused', words('verify proof.chain -n 1000')],
+  ['refused', words('expand proof.chain -n 1000')],
+  ['refused', words('explore proof.chain -n 1000 -o page.html')],
+  ['refused', words('draw proof.chain -n 150')],
+  ['refused', words('draw proof.chain -n 200')],
+  ['refused', words('draw proof.chain -n 1000')],
 ];
 
 const folder = mkdtempSync(join(tmpdir(), 'sameview-limits-'));
 const rows = [];
 try {
-  for (const [expected, args] of COMMANDS) {
+  writeFileSync(join(folder, 'proof.chain'), PROOF);
+  const generate = [PROGRAM, ...words('generate -n 6 -f 4 -o saved.chain')];
+  execFileSync(process.execPath, generate, { cwd: folder, stdio: 'ignore' });
+
+  for (const [expected, args, maxSeconds = MAX_SECONDS[expected]] of COMMANDS) {
     const measured = await measure(process.execPath, [PROGRAM, ...args], folder, 10);
     const { seconds, mebibytes = 0, output } = measured;
     const outcome = output.includes('.too-large') ? 'refused' : 'done';
-    const passes =
-      outcome === expected && seconds <= MAX_SECONDS[expected] && mebibytes <= MAX_MEBIBYTES;
+    const passes = outcome === expected && seconds <= maxSeconds && mebibytes <= MAX_MEBIBYTES;
     rows.push({ command: args.join(' '), outcome, seconds, MiB: Math.round(mebibytes), passes });
   }
 } finally {

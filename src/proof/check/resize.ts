@@ -29,8 +29,13 @@ async function fitsRequiredSize(
     return false;
   }
 
-  const options = { requirements, processes: requiredN, perform, gaps: 'decide' } as const;
-  const resized = await checkCopy(wholeText, input.reading, options);
+  const resized = await checkCopy(wholeText, input.reading, {
+    requirements,
+    processes: requiredN,
+    perform,
+    gaps: 'decide',
+    needsOnlyFaults: true,
+  });
   if (resized.faults.isEmpty) {
     return true;
   }
