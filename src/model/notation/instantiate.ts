@@ -1,6 +1,5 @@
 import type { Crash, Execution, ExecutionFault, Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { once } from '../../support/collections/lazy.js';
 import { OMISSION_KINDS, OMISSION_SIGNS, withFailures } from '../failures/omissions.js';
 import { type Explanation, explainExecutionFault } from './explain-execution.js';
 import { type IndexSum, type IndexValues, modelValues } from './index-expression.js';
@@ -152,17 +151,19 @@ export function failureOf(
     listed.push(interval);
   }
   const isCrash = failure.sign === '@';
-  // A crash stores the processes that it reaches, and an omission those that it misses.
-  const peers = once(() => peersOf(process, n, listed, (failure.listSign !== '-') === isCrash));
-  const crash = once(() => ({ process, round: rounds[0], reaches: peers() }));
+  let peers: readonly number[] | undefined;
+  let crash: Crash | undefined;
   return {
     kind: 'failure',
     crashed: isCrash ? { process, index: failure.process } : undefined,
     size: n * (rounds[1] - rounds[0] + 1),
-    addTo: (execution) =>
-      isCrash
-        ? withCrash(execution, crash())
-        : withOmissions(execution, failure.sign, rounds, { process, peers: peers() }),
+    addTo(execution) {
+      // A crash stores the processes that it reaches, and an omission those that it misses.
+      peers ??= peersOf(process, n, listed, (failure.listSign !== '-') === isCrash);
+      if (!isCrash) return withOmissions(execution, failure.sign, rounds, { process, peers });
+      crash ??= { process, round: rounds[0], reaches: peers };
+      return withCrash(execution, crash);
+    },
   };
 }
 
