@@ -20,7 +20,6 @@ export class IndexSum {
   readonly variables: readonly string[];
   readonly #constant: number = 0;
   readonly #letters: { readonly letter: string; readonly factor: number }[] = [];
-  #sum: LinearSum | undefined;
 
   /**
    * @param text a match of `INDEX`
@@ -41,11 +40,10 @@ export class IndexSum {
   }
 
   get sum(): LinearSum {
-    this.#sum ??= this.#letters.reduce(
+    return this.#letters.reduce(
       (sum, { letter, factor }) => plus(sum, { [letter]: factor }),
       plus({}, this.#constant),
     );
-    return this.#sum;
   }
 
   /** The value is NaN if a letter has none. */

@@ -3,8 +3,7 @@ import { once } from '../../support/collections/lazy.js';
 import type { Reading } from '../../support/input/reading.js';
 import type { Work } from '../../support/work.js';
 import { codeOf } from '../faults/faults.js';
-import type { ReadResult } from '../read/step.js';
-import { asksOnlyForProof, claimOf } from '../requirements/requirements.js';
+import { claimOf } from '../requirements/requirements.js';
 import { wantedEnds } from '../statements/chain-ends.js';
 import { type FileInstances, instancesOf } from '../statements/file-instances.js';
 import {
@@ -19,7 +18,6 @@ import type { StatementText } from '../statements/read-statements.js';
 import { chainInOrder, passChain, type StatedChain } from '../statements/stated-chain.js';
 import type { StatedLinks } from '../statements/stated-links.js';
 import { checkInstances } from '../statements/stated-links.js';
-import { hasTextbookProof } from '../statements/textbook-proof.js';
 import { StatementTrials } from '../statements/trials.js';
 import { valuesOf } from '../statements/values.js';
 import type { StatementsSummary } from './checked-chain.js';
@@ -62,8 +60,6 @@ export function* checkStatements(
   }
   const guesses = new FileGuesses(written, trials);
   yield* guesses.recordHiddenClaims();
-  const earlyEnd = earlyEndOf(written, check);
-  if (earlyEnd) return { check, findings: check.finish(earlyEnd), statements: NONE, connector };
   const { allowsGaps } = check.gapList;
   const request = { connector, reading, requirements, all: check.all, allowsGaps };
   const inOrder = chainInOrder(written);
@@ -77,8 +73,9 @@ export function* checkStatements(
   if (file.longEllipsis && lacksLinks(choice))
     return { check, findings: check.finish(file.longEllipsis), statements: NONE, connector };
   if (rankOf(choice) !== PROOF) yield* guesses.recordObstacles(requirements);
-  const { stated, path } = choice;
-  const final = yield* withKeptSteps(choice, check);
+  const { chain, stated, path } = choice;
+  const isFinal = !chain || choice.check === check || check.kept === undefined;
+  const final: Attempt = isFinal ? choice : yield* attempt(chain, check);
   const ends = wantedEnds(model, requirements);
   const breakOff = once(() => stated && ends && findBreakOff(file, stated.graph, ends, model));
   const statements: StatementsSummary = {
@@ -103,22 +100,6 @@ const NONE: StatementsSummary = {
   missingStatement: () => undefined,
 };
 
-/**
- * Ends the reading of the textbook's proof before it starts, if its ellipses exceed their limit or
- * the caller declines a chain of its size. Checking its links could not lead to another result.
- */
-function earlyEndOf(file: FileInstances, check: StepCheck): ReadResult | undefined {
-  const { textbookExecutions, longEllipsis, wider, text } = file;
-  const meetsRequirements = hasTextbookProof(check.model) && asksOnlyForProof(check.requirements);
-  if (textbookExecutions === undefined || wider || !meetsRequirements) {
-    return undefined;
-  }
-  if (longEllipsis) {
-    return longEllipsis;
-  }
-  return check.announce(textbookExecutions) ? undefined : { kind: 'stopped', at: text.end };
-}
-
 interface Choice extends Attempt {
   /** Set if the graph was needed, and has all the stated links. */
   readonly stated?: StatedLinks | undefined;
@@ -127,13 +108,6 @@ interface Choice extends Attempt {
 
 function* attempt(chain: StatedChain, check: StepCheck): Work<Attempt> {
   return { chain, check, findings: check.finish(yield* passChain(chain, check)) };
-}
-
-/** Repeats an attempt in the caller's check, if it was only a trial and the caller keeps steps. */
-function* withKeptSteps(choice: Attempt, check: StepCheck): Work<Attempt> {
-  const { chain } = choice;
-  const isFinal = !chain || choice.check === check || check.kept === undefined;
-  return isFinal ? choice : yield* attempt(chain, check);
 }
 
 function* onlyPath(file: FileInstances, request: PathRequest, check: StepCheck): Work<Choice> {

@@ -23,11 +23,6 @@ export interface StepKeeper {
   readonly steps: readonly KeptStep[];
   /** Whether the next label should include the headings of an outline, which is slower. */
   readonly needsOutline?: boolean;
-  /**
-   * Hears the number of executions before the first step, if the chain is known to be a proof of
-   * that size. Returns false to leave all of it unread.
-   */
-  announce?(executions: number): boolean;
   /** Returns false to leave the rest of the text unread. */
   add(step: KeptStep): boolean;
   /** Hears of each fault in the text, after the steps before it. Returns the same as `add`. */

@@ -15,8 +15,6 @@ export interface ChainCheckOptions extends ChainRequest {
   readonly gaps: 'reject' | 'decide' | 'check';
   /** Whether to read even a plain chain as separate statements. */
   readonly asStatements?: boolean | undefined;
-  /** Whether the caller needs no verdict, so that a chain known to be valid is left unread. */
-  readonly needsOnlyFaults?: boolean | undefined;
   /** Chooses the steps to keep, for a figure, a page or an expansion. */
   readonly keep?: ((model: Model, definitions: Definitions) => StepKeeper) | undefined;
   /** The part of the usual limit on filled links that the caller has time for. */

@@ -29,13 +29,8 @@ async function fitsRequiredSize(
     return false;
   }
 
-  const resized = await checkCopy(wholeText, input.reading, {
-    requirements,
-    processes: requiredN,
-    perform,
-    gaps: 'decide',
-    needsOnlyFaults: true,
-  });
+  const options = { requirements, processes: requiredN, perform, gaps: 'decide' } as const;
+  const resized = await checkCopy(wholeText, input.reading, options);
   if (resized.faults.isEmpty) {
     return true;
   }

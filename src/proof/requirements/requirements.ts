@@ -95,12 +95,6 @@ export function claimOf(model: Model, start: Execution, end: Execution): Claim {
   return areForcedApart(model, start, end) ? 'bound' : 'similar';
 }
 
-/** Whether every proof of the bound in the required model meets the requirements. */
-export function asksOnlyForProof(requirements: ChainRequirements): boolean {
-  const { claim, model, problem, replacesN, leavesRoundsOpen, origins, ...onSteps } = requirements;
-  return Object.values(onSteps).every((value) => value === undefined || value === false);
-}
-
 /** Whether validity would force different decisions at these ends under another condition. */
 export function provesBoundUnder(
   validity: AgreementProblem['validity'],

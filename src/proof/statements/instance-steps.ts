@@ -5,7 +5,6 @@ import { type Invalid, invalid } from '../../support/input/diagnostic.js';
 import type { Reading } from '../../support/input/reading.js';
 import { grouped } from '../../support/text/count.js';
 import type { Work } from '../../support/work.js';
-import type { FamilyEllipsis } from '../read/family-ellipsis.js';
 import { LabelReader } from '../read/labels.js';
 import type { StepConsumer } from '../read/step.js';
 import { type EllipsisRule, StepBuilder } from '../read/step-builder.js';
@@ -18,7 +17,6 @@ import {
   stepsOf,
   USUAL_SIZE,
 } from './instances.js';
-import { recogniseTextbookProof } from './textbook-proof.js';
 
 /** Instances of statements, and the way to read their steps. */
 export interface ReadableInstances {
@@ -27,8 +25,6 @@ export interface ReadableInstances {
   readonly builder: (consumer: Pick<StepConsumer, 'labels'>) => StepBuilder;
   /** Set if an ellipsis is read as a gap only because its members exceed the limit. */
   readonly longEllipsis: Invalid | undefined;
-  /** Set if the instances are the textbook's proof, to the number of its executions. */
-  readonly textbookExecutions: number | undefined;
 }
 
 const TOO_MANY = 'it runs over too many executions';
@@ -48,36 +44,26 @@ export function* withEllipses(
 ): Work<ReadableInstances> {
   const test = once(() => new LinkTest(definitions.model));
   const verdicts = new Map<ParsedTerm, true | string>();
-  const textbook = reading.ellipsesAreGaps ? undefined : recogniseTextbookProof(lists, definitions);
-  const obstacleIn = (ellipsis: FamilyEllipsis): string | undefined =>
-    textbook ? undefined : ellipsis.obstacle(test());
   const decide: EllipsisRule = (ellipsis, term) => {
     if (typeof verdicts.get(term) === 'string') return false;
     const size = ellipsis.length * Math.max(1, (2 * definitions.model.n) / USUAL_SIZE);
-    const obstacle = size > room.executions ? TOO_MANY : obstacleIn(ellipsis);
+    const obstacle = size > room.executions ? TOO_MANY : ellipsis.obstacle(test());
     if (obstacle === undefined) room.executions -= size;
     verdicts.set(term, obstacle ?? true);
     return false;
   };
-
-  if (textbook) {
-    for (const { ellipsis, end } of textbook.ellipses) decide(ellipsis, end);
-  } else {
-    const labels = new LabelReader({ labels: 'none' });
-    // This pass reads every ellipsis as a gap, so its notes would be wrong.
-    const unnoted = reading.withoutNotes();
-    for (const instance of lists.filter(hasEllipsis).flatMap((it) => it.instances))
-      for (const _ of stepsOf(instance, new StepBuilder(definitions, unnoted, labels, decide)))
-        yield 0;
-  }
-
+  const labels = new LabelReader({ labels: 'none' });
+  // This pass reads every ellipsis as a gap, so its notes would be wrong.
+  const unnoted = reading.withoutNotes();
+  for (const instance of lists.filter(hasEllipsis).flatMap((it) => it.instances))
+    for (const _ of stepsOf(instance, new StepBuilder(definitions, unnoted, labels, decide)))
+      yield 0;
   const rule: EllipsisRule = (_, term) => verdicts.get(term) ?? false;
   const [long] = [...verdicts].find(([, verdict]) => verdict === TOO_MANY) ?? [];
   return {
     lists,
     builder: (consumer) => new StepBuilder(definitions, reading, new LabelReader(consumer), rule),
     longEllipsis: long && tooManyMembers(long),
-    textbookExecutions: textbook?.executions,
   };
 }
 
