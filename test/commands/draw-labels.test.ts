@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
-import { draws, law } from '../law.js';
+import { draws, law, slowLaw } from '../law.js';
 
 /* An author's label is drawn as it is, and a comment that `generate` has written is not a label. */
 
@@ -33,7 +33,7 @@ async function drawWithLabel(label: string, look: string): Promise<string> {
   return stdout;
 }
 
-law([labels, looks], { numRuns: draws(400) })(
+slowLaw([labels, looks], { numRuns: draws(400) })(
   'a figure treats an author’s label like any other, even if it resembles a generated comment',
   async (label, look) => {
     // The length stays the same, because a short label also serves as a name.

@@ -6,7 +6,7 @@ import { type Picture, single } from '../../../src/draw/model/picture.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { unfold } from '../../../src/model/events/unfold.js';
 import { anExecution } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { x } from '../../notation.js';
 
 const models: fc.Arbitrary<Model> = fc.record({
@@ -34,7 +34,7 @@ function asDrawn(picture: Picture): string {
   return JSON.stringify(picture, (key, value) => (key === 'message' ? undefined : value));
 }
 
-law([drawings], { numRuns: draws(240) })(
+slowLaw([drawings], { numRuns: draws(240) })(
   'an abridged run has the same picture as the whole run',
   ({ model, execution, options }) => {
     const { blank } = options;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws } from '../../law.js';
+import { draws, slowTest } from '../../law.js';
 
 /** Proofs that need each of their statements. */
 const PROOFS = [
@@ -25,7 +25,7 @@ async function wordsOf(options: string, stdin: string): Promise<string> {
   return (stdout + stderr).replace(/\s+/g, ' ');
 }
 
-test('the suggested statement completes a proof that lacks one', async () => {
+slowTest('the suggested statement completes a proof that lacks one', async () => {
   const drafts = fc.record({
     proof: fc.constantFrom(...PROOFS),
     n: fc.integer({ min: 3, max: 6 }),

@@ -229,16 +229,19 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
   },
 );
 
-test('a solution has the text of its question above it, and any other rule below it', async () => {
-  const question = "draw '000 p1@1-p2' 000 '000 p0@1-p2' --blank-executions 0 --format svg";
-  const textOf = async (line: string) =>
-    (await sameview(`${line} --width 1500`)).stdout.replace(/<[^>]*>/g, '');
+slowTest(
+  'a solution has the text of its question above it, and any other rule below it',
+  async () => {
+    const question = "draw '000 p1@1-p2' 000 '000 p0@1-p2' --blank-executions 0 --format svg";
+    const textOf = async (line: string) =>
+      (await sameview(`${line} --width 1500`)).stdout.replace(/<[^>]*>/g, '');
 
-  expect(await textOf(question)).not.toContain('this solution');
-  expect(await textOf(`${question} --solution`)).toMatch(
-    /Only p0’s messages are drawn.*this solution, undrawn messages between running/s,
-  );
-});
+    expect(await textOf(question)).not.toContain('this solution');
+    expect(await textOf(`${question} --solution`)).toMatch(
+      /Only p0’s messages are drawn.*this solution, undrawn messages between running/s,
+    );
+  },
+);
 
 slowTest('blank witnesses do not show where a wrong chain breaks', async () => {
   const { stdout } = await sameview(

@@ -10,7 +10,7 @@ import { gradingAnswer } from '../../../src/topics/teaching/gradebook/grading-an
 import { pointsOf } from '../../../src/topics/teaching/grading/grade.js';
 import { gradeClass } from '../../../src/topics/teaching/grading/grade-class.js';
 import { en } from '../../../src/topics/teaching/texts/en.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 
 const POINTS = 6;
 const ASSIGNMENT = {
@@ -125,7 +125,9 @@ async function grade(entries: [string, string][], days: number[], isSingle: bool
 const days = fc.array(fc.integer({ min: 1, max: 28 }), { minLength: 1 });
 const layouts = fc.constantFrom(...Object.keys(LAYOUTS));
 
-law([layouts, fc.array(student, { minLength: 2, maxLength: 3 }), days], { numRuns: draws(600) })(
+slowLaw([layouts, fc.array(student, { minLength: 2, maxLength: 3 }), days], {
+  numRuns: draws(600),
+})(
   'with any folder layout and extra files, only a correct answer earns the points',
   async (layout, all, times) => {
     const students = layout === 'single' ? all.slice(0, 1) : all;

@@ -7,12 +7,12 @@ import {
 } from '../../../src/topics/teaching/exercise.js';
 import { choicesIn } from '../../../src/topics/teaching/grading/mark-form.js';
 import { EXERCISE_NAMES } from '../../../src/topics/teaching/worksheet.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const CLASS = { 'class.csv': 'name\nada\nbob\n' };
 
-law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de -f 2')], {
+slowLaw([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de -f 2')], {
   numRuns: draws(12),
 })(
   'for every exercise, the solution earns all points and the blank form earns none',

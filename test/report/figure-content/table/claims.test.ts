@@ -423,7 +423,7 @@ slowLaw([fc.nat(2), fc.nat(), fc.boolean()], { numRuns: draws(200) })(
 const shownIn = (value: unknown) =>
   JSON.stringify(value, (key, it) => (key === 'solution' ? undefined : it));
 
-law(
+slowLaw(
   [
     chains.chain((it) =>
       fc.tuple(fc.constant(it), anExecution(it.model), fc.nat(it.steps.length - 1)),
@@ -478,7 +478,7 @@ slowLaw([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
   },
 );
 
-law([fc.nat(2), fc.nat(), fc.nat()], { numRuns: draws(400) })(
+slowLaw([fc.nat(2), fc.nat(), fc.nat()], { numRuns: draws(400) })(
   'a level with a blank draws no messages of a process that crashes only in that blank',
   (choice, number, position) => {
     const { whole } = PROOFS[choice]!;
@@ -496,7 +496,7 @@ law([fc.nat(2), fc.nat(), fc.nat()], { numRuns: draws(400) })(
   },
 );
 
-law(
+slowLaw(
   [
     chains.chain((it) =>
       fc.tuple(fc.constant(it), anExecution(it.model), fc.nat(it.steps.length - 1)),

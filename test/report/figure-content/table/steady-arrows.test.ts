@@ -13,7 +13,7 @@ import { itemAt } from '../../../../src/support/collections/item-at.js';
 import { runToEnd } from '../../../../src/support/work.js';
 import { stepCells } from '../../../../src/topics/teaching/exercises/step-tables.js';
 import { anExecution, randomWalks, smallVariant } from '../../../arbitraries.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, law, premise, slowLaw } from '../../../law.js';
 import { isDelivered, isUp } from '../../../oracle/views.js';
 
 /* Within a row, an arrow appears or disappears only because the execution changes. */
@@ -134,7 +134,7 @@ law([chains, capacities], { numRuns: draws(1500) })(
   },
 );
 
-law([chains, capacities, blanks, fc.boolean()], { numRuns: draws(1000) })(
+slowLaw([chains, capacities, blanks, fc.boolean()], { numRuns: draws(1000) })(
   'the arrows are just as steady in a question and in its solution',
   (chain, capacity, positions, solution) => {
     const blankIndices = blankIndicesOf(chain, positions);
@@ -172,7 +172,7 @@ test.each([
 
 const longStrips = strips(16).filter(({ model, steps }) => model.rounds > 1 && steps.length > 16);
 
-law(
+slowLaw(
   [
     longStrips.chain((strip) => fc.tuple(fc.constant(strip), anExecution(strip.model))),
     fc.nat(16),
