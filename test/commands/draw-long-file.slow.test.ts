@@ -97,7 +97,7 @@ test.each([
   ['', '~p2', /link 1 is invalid; draw it with --link 1/],
   ['--no-marks', '~p1', /cannot draw more than 5000 executions/],
 ])(
-  'with "%s", a file that is too long is refused before its end (%#)',
+  'with "%s", a file that is too long is rejected before its end (%#)',
   async (options, link, error) => {
     const { exit, stderr } = await draw(`- ${options}`, endless(link));
     expect(exit).toBe(3);

@@ -35,7 +35,7 @@ const COMMANDS: readonly Command[] = [
   ['refused', words('draw -n 1000 -f 998 --link 5 -o link.svg')],
   ['refused', words('draw -n 1000 -f 998 --levels -o levels.svg')],
   ['refused', ['check', LOSSES, ...words('--failures message-loss -n 2 -f 1 -r 500')]],
-  // An invalid link takes precedence over these refusals, so the links are checked first.
+  // An invalid link takes precedence over these size errors, so the links are checked first.
   ['refused', words('check proof.chain -n 1000'), 8],
   ['refused', words('explore proof.chain -n 1000 -o page.html'), 8],
   ['refused', words('draw proof.chain -n 200'), 8],

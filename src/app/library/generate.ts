@@ -34,7 +34,7 @@ export interface GenerateSettings extends ModelSettings {
  */
 export function generate(options: SharedSettings<GenerateSettings>): NamedChain {
   try {
-    if (typeof options !== 'object') {
+    if (typeof options !== 'object' || options === null) {
       throw usageError(wrongCallMessage('generate'));
     }
     assertKnownOptions('generate', options);

@@ -95,7 +95,7 @@ function isSameKind(example: PlanSegment, segment: PlanSegment): boolean {
  *
  * Following is not transitive. Two single losses follow "lose several messages, then one", and
  * three single losses follow those two, but not the first example. So a part that cites a step is
- * represented by that step, which is also all that a reader sees of it.
+ * represented by that step, which is also the only thing that a reader sees of it.
  */
 export class MethodCheck {
   readonly #known = new Map<PlanSegment, Map<string, boolean>>();

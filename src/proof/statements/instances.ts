@@ -91,7 +91,7 @@ export function wholeRoom(assignments: Assignments): InstanceRoom {
 
 /**
  * Finds the instances of a statement, and subtracts the sizes of their executions from the room.
- * It builds none of them, so a file that exceeds the limit is refused without that work.
+ * It builds none of them, so a file that exceeds the limit is rejected without that work.
  */
 export function* instancesWithin(
   room: InstanceRoom,

@@ -30,6 +30,7 @@ test.each([
   ['toText(chain)', "draw(chain, { format: 'text' })"],
   ['chainPicture([...chain])', 'draw(chain)'],
   ['alpha({ n: 3, f: 1 }, 0)', '{ i: 0, j: 1 }'],
+  ['generate(null)', 'generate({ n: 3, f: 1 })'],
   ['countLinks(chain)', 'countLinks(chain.derivation)'],
   ['stepAt(chain, 1)', 'stepAt(chain, 1n)'],
   ['formatExecution(step)', 'step.execution'],

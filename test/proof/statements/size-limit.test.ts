@@ -29,7 +29,7 @@ async function checked(
   return { isRefused: outcome.includes('chain.too-large'), built };
 }
 
-test('statements that exceed the limit are refused before their executions are built', async () => {
+test('statements beyond the limit are rejected before their executions are built', async () => {
   const { isRefused, built } = await checked(1000, 'α_j^i ~ α_{j+1}^i for j ≤ 10');
   expect(isRefused).toBe(true);
   expect(built).toBeLessThan(20);
