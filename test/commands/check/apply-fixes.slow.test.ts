@@ -135,6 +135,17 @@ posixTest('--fix needs --force for a read-only file, and still fixes the others'
   expect(read(locked)).toBe(FIXED);
 });
 
+posixTest('--fix names every file that it could not change', async () => {
+  const locked = ['a.chain', 'b.chain', 'c.chain'].map((name) => write(name, WRONG));
+  for (const path of locked) {
+    chmodSync(path, 0o444);
+  }
+
+  const { exit, stderr } = await sameview(['check', folder, '--fix']);
+  expect(exit).toBe(2);
+  expect(locked.filter((path) => !stderr.includes(`${path}: it is read-only`))).toEqual([]);
+});
+
 test('a file that has changed since it was read is not replaced', async () => {
   const path = write('a.chain', 'newer');
   const replacing = new DiskFiles(testIo()).replace(path, Buffer.from('old'), Buffer.from('fixed'));
