@@ -3,7 +3,7 @@ import { CommandError, usageError } from '../../../commands/framework/command-er
 import { commandLine } from '../../../commands/framework/command-line.js';
 import { examplesOf, quotedFor } from '../../../commands/framework/declare/examples.js';
 import type { Context } from '../../../commands/framework/host/context.js';
-import { exists } from '../../../commands/framework/host/files.js';
+import { exists, isFolder } from '../../../commands/framework/host/files.js';
 import { openFile } from '../../../commands/framework/input/input.js';
 import {
   NAMES_AFTER_CHAIN,
@@ -17,6 +17,7 @@ import { siblingHint, withOwnSelection } from './siblings.js';
 import { didYouMean, type UsageContext } from './suggestion.js';
 import {
   otherWayFor,
+  otherWayForReporter,
   suggestArgument,
   suggestCommand,
   suggestFormat,
@@ -40,6 +41,7 @@ export async function explainFailure(
     (await modelAsArguments(command, context)) ??
     (await endsAsOptions(command, context)) ??
     (await withStarterHint(error, context)) ??
+    (await withGradingHint(error, command, context)) ??
     (await splitExecution(command, context));
   return (
     guess ?? (error instanceof CommandError ? error : usageDiagnostic(command, error, context))
@@ -64,6 +66,26 @@ async function withStarterHint(
   const starter = await withUnusedOutputs(files, STARTERS[name]!);
   const hint = `to start from a sample, run: sameview new ${starter}`;
   return new CommandError({ ...diagnostic, hint }, source);
+}
+
+/** `grade FOLDER` has the submissions, but does not say what to grade them against. */
+async function withGradingHint(
+  error: Error,
+  command: CommandUnknownOpts,
+  { files, shell }: Context,
+): Promise<CommandError | undefined> {
+  const [path] = command.args;
+  if (!(error instanceof CommandError) || command.name() !== 'grade' || path === undefined) {
+    return undefined;
+  }
+  if (!(await isFolder(files, path))) {
+    return undefined;
+  }
+
+  const hint =
+    "put an assignment file or a worksheet's seed before the folder; to only pass or fail " +
+    `each proof, run: sameview verify ${shellWord(path, shell)} -n N -f F`;
+  return new CommandError({ ...error.diagnostic, hint }, error.source);
 }
 
 /** How a command fails if its first argument is a file for another command. */
@@ -161,6 +183,7 @@ async function usageDiagnostic(
       (await didYouMean([suggestFormat(command, argv)], context)) ??
         (await selectionHint(command, context)) ??
         (await siblingHint(context)) ??
+        otherWayForReporter(argv) ??
         seeHelp,
     );
   if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);

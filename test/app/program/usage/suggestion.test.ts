@@ -26,6 +26,26 @@ test.each([
   expect(await hintFor(typed)).toBe(`did you mean ${word}?`);
 });
 
+test.each([
+  ['check a.chain --fix --dry-run', 'omit --fix'],
+  ['scenarios ./checks --update --dry-run', '--update'],
+  ['verify class --reporter csv', '"sameview grade"'],
+  ['verify class --reporter=csv', '"sameview grade"'],
+  ['verify class --csv', '"sameview grade"'],
+])('"%s" asks for something that is done another way', async (typed, advice) => {
+  expect(await hintFor(typed)).toContain(advice);
+});
+
+test.each([
+  ['grade .', 'file.unreadable'],
+  ['grade . -n 3 -f 1', 'usage'],
+])('"%s" keeps its code, and names both ways to grade a folder', async (typed, code) => {
+  const { exit, stderr } = await sameview(typed);
+  expect(exit).toBe(2);
+  expect(stderr).toContain(`: ${code}: `);
+  expect(stderr).toMatch(/an assignment file.*seed.*sameview verify \. -n/s);
+});
+
 slowTest('no hint offers an option with an invalid or missing value', async () => {
   expect(await hintFor('draw -n 3 -f 1 --lostx hide')).toContain('--lost hide"');
   const cases = [...(await everyCommand())].flatMap(([name, { options }]) =>
