@@ -50,6 +50,19 @@ export function figuresOf(model: Model): Figures {
   return { facets: facets.size, views: members.size, components, shortest };
 }
 
+/** Returns a test of whether a chain connects two executions of a model. */
+export function connectionIn(model: Model): (a: Execution, b: Execution) => boolean {
+  const { facets, members, facetOf } = facetsOf(model);
+  const componentOf = new Map<string, string>();
+  for (const start of facets.keys()) {
+    if (componentOf.has(start)) continue;
+    for (const facet of distancesFrom(start, facets, members, new Map()).keys()) {
+      componentOf.set(facet, start);
+    }
+  }
+  return (a, b) => componentOf.get(facetOf(a)) === componentOf.get(facetOf(b));
+}
+
 function facetsOf(model: Model) {
   const names = new Names();
   const facets = new Map<string, Facet>();

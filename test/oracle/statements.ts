@@ -1,12 +1,13 @@
 import type { Crash, Execution, Omission } from '../../src/kernel/model/execution.js';
+import { connectionIn } from './graph.js';
 import { isCorrect, Names, viewsOf } from './views.js';
 
 /*
  * Whether definitions and statements are a finished proof, by trying every assignment and comparing
  * full views. It reads one strict spelling: each line is a statement, every index is in braces,
- * signs have spaces around them, and a clause is `for a ≤ i ≤ b` or `for i = b, b-1, …, a`. It
- * takes every ≈ to be true, so use it only in models in which all executions are connected. An =
- * never defines a name here.
+ * signs have spaces around them, and a clause is `for a ≤ i ≤ b` or `for i = b, b-1, …, a`. An =
+ * never defines a name here. The model has crashes, or else so many lost messages that all its
+ * executions are connected.
  */
 
 export interface Setting {
@@ -14,6 +15,7 @@ export interface Setting {
   readonly f: number;
   readonly rounds: number;
   readonly first: number;
+  readonly failures?: string;
   /** No variable needs a larger value. */
   readonly largest: number;
 }
@@ -57,14 +59,27 @@ export function judged(setting: Setting, lines: readonly string[]): Judgement {
           : [[own[i], own[i + 1]]],
       );
       const holds = ([a, b]: Pair) => a && b && (sign === '=' ? key(a) === key(b) : isLink(a, b));
-      return { sign, pairs, isStated: pairs.every(holds) };
+      const isStated = pairs.every(holds);
+      const isGap = () =>
+        !'=~'.includes(sign) &&
+        all[k]!.every(({ executions: own }) => areConnected(own[i]!, own[i + 1]!, setting));
+      return { pairs, isStated, isTrue: isStated || isGap() };
     }),
   );
-  if (steps.some(({ sign, isStated }) => !isStated && '=~'.includes(sign))) return 'false';
+  if (steps.some(({ isTrue }) => !isTrue)) return 'false';
   const [zeros, ones] = [0, 1].map((v) => key({ inputs: Array(setting.n).fill(v), crashes: [] }));
   const stated = steps.flatMap((it) => (it.isStated ? it.pairs : []));
   const edges = stated.map((pair) => pair.map((it) => key(it!)));
   return reachedFrom(zeros!, edges).has(ones!) ? 'proof' : 'true';
+}
+
+const connections = new WeakMap<Setting, ReturnType<typeof connectionIn>>();
+
+function areConnected(a: Execution, b: Execution, setting: Setting): boolean {
+  const { n, f, rounds, failures } = setting;
+  if (failures === 'message-loss') return true;
+  if (!connections.has(setting)) connections.set(setting, connectionIn({ n, f, rounds }));
+  return connections.get(setting)!(a, b);
 }
 
 type Pair = readonly (Execution | undefined)[];

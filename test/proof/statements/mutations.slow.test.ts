@@ -59,3 +59,11 @@ describe.each(PROOFS)('a proof with $title', (proof) => {
     },
   );
 });
+
+test('with two crashes, the checker and the oracle both know that a ≈ can be false', async () => {
+  const proof = PROOFS.find(({ title }) => title === 'two crashes')!;
+  const lines = [...proof.lines, 'E_{m,k,j} p_{j}@{2} ≈ E_{m,k,j+1} p_{j}@{x}'];
+  const text = ['n=4 f=2', ...lines].join('\n\n');
+  expect((await checkChain(text, { requirements: {}, gaps: 'decide' })).status).toBe('rejected');
+  expect(judged(proof, lines)).toBe('false');
+});
