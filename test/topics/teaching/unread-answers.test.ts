@@ -6,6 +6,8 @@ import { knownSpelling, type Spelling, spelled, unknownSpelling } from '../../sp
 import { type FileTree, graded, HEAD, ONE, TWO, WRONG } from './graded.js';
 
 const FORM = ONE.replace(/~p\d/g, '~p?');
+/** The first answer, in a notation that makes it look more like an attempt at the second. */
+const GARBLED = `${HEAD}**100 p0@1**\n~p2 100\n\np0@1-p2\nthen ~p1 100\n**~p0 100 p1@1-p2**\n`;
 const bare = (chain: string): string => chain.replace(HEAD, '');
 
 /** Ways to submit two answers. */
@@ -80,6 +82,9 @@ test.each<[string, FileTree, (number | null)[]]>([
   ['both chains under one name', { 'answer1.chain': ONE + TWO }, [null, null]],
   ['the chain above the form', { 'answer1.chain': bare(ONE) + FORM }, [null, null]],
   ['a witness next to the ?', { 'answer1.chain': FORM.replace(/\?.*/g, '$& # p2') }, [null, 0]],
+  ['a garbled chain below another', { 'all.txt': `${TWO}\n${GARBLED}` }, [null, null]],
+  ['a garbled chain in a file of its own', { 'answer2.chain': TWO, 'a.txt': GARBLED }, [null, 1]],
+  ['one chain twice, and no other', { 'answer2.chain': TWO, 'a.txt': TWO }, [0, 1]],
   ['the form and a text', { 'answer1.chain': FORM, 'mine.txt': 'p2, p1, p0' }, [null, null]],
 ])('a submission with %s needs manual review where it is ambiguous', async (_, files, ada) => {
   const paths = Object.entries(files).map(([name, text]) => [`in/ada/${name}`, text]);

@@ -64,9 +64,11 @@ export async function gradeStudent(
       (file.part === undefined || hasSeveral) &&
       (pathsToReview.includes(file.path) || skipped?.some((it) => hasNotation(it.text))),
   );
+  const guessed = all.filter((it) => it.mayAnswerAnyPart);
   const grades = task.parts.map((part) => {
     const withHeading = all.filter((it) => it.headed?.includes(part.name));
-    return answered.get(part) ?? missingGrade(part, [...unmatched, ...withHeading, ...partlyRead]);
+    const possibleAnswers = [...unmatched, ...withHeading, ...partlyRead, ...guessed];
+    return answered.get(part) ?? missingGrade(part, possibleAnswers);
   });
   const unmatchedChainFiles = new Set(
     unmatched.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)),
@@ -122,21 +124,25 @@ async function matchToPart(
   attempt: Attempt,
   { parts, reading, statedFirst }: StudentTask,
   mayResize: (part: TextPart) => boolean,
-): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
-  const scores = await Promise.all(
-    parts.map(async (part) => {
-      if (!('requirements' in part)) return 0;
-      const marking = await markAnswer(attempt, part, reading(), statedFirst);
-      if (marking.status === 'right' && !marking.isResized) return 3;
-      if (marking.status === 'right') return mayResize(part) ? 3 : 0;
-      if (startsElsewhere(marking)) return 0;
-      return hasFault(marking, 'claim.end', 'claim.execution') ? 1 : 2;
-    }),
+): Promise<Pick<Attempt, 'part' | 'mayBeFragment' | 'mayAnswerAnyPart'>> {
+  const markings = await Promise.all(
+    parts.map((part) =>
+      'requirements' in part ? markAnswer(attempt, part, reading(), statedFirst) : undefined,
+    ),
   );
+  const scores = parts.map((part, i) => {
+    const marking = markings[i];
+    if (marking === undefined) return 0;
+    if (marking.status === 'right' && !marking.isResized) return 3;
+    if (marking.status === 'right') return mayResize(part) ? 3 : 0;
+    if (startsElsewhere(marking)) return 0;
+    return hasFault(marking, 'claim.end', 'claim.execution') ? 1 : 2;
+  });
   const best = Math.max(1, ...scores);
   const [only, other] = parts.filter((_, i) => scores[i] === best);
   const mayBeFragment = best < 3 && !/sameview\/chain/i.test(attempt.text);
-  return { part: other ? undefined : only?.name, mayBeFragment };
+  const mayAnswerAnyPart = best < 3 && markings.some((it) => it?.status === 'open');
+  return { part: other ? undefined : only?.name, mayBeFragment, mayAnswerAnyPart };
 }
 
 /** Prefers files that are named as the worksheet asks over drafts with other names. */

@@ -25,6 +25,8 @@ export interface Attempt {
   readonly skipped?: readonly SkippedLine[];
   /** True if it has no heading or header and solves no part, so it may be half of a chain. */
   readonly mayBeFragment?: boolean;
+  /** True if it names no part and needs review, so the part that it was matched to is a guess. */
+  readonly mayAnswerAnyPart?: boolean;
   /** Notes on how the text was interpreted. */
   readonly notes: readonly string[];
 }
