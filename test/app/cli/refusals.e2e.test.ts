@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { sharedFolder } from '../../folder.js';
 import { sameview } from './sameview.js';
+
+/** The working directory may be read-only, which would be reported first. */
+const RESULT = `${sharedFolder()}/x.json`;
 
 /** Command lines that ask for something impossible, and what the answer says about each. */
 const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reason: string])[]>> = {
@@ -175,7 +179,8 @@ describe.each(Object.entries(REFUSED))('invalid arguments of sameview %s', (comm
   test.each(cases)(
     'the arguments "%s" are rejected with the message "%s"',
     async (options, reason) => {
-      const { exit, stdout, stderr } = await sameview(`${command} ${options}`);
+      const line = `${command} ${options.replace('x.json', RESULT)}`;
+      const { exit, stdout, stderr } = await sameview(line);
       expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
       expect(stderr).toContain(reason);
     },

@@ -53,7 +53,7 @@ test.each(['', '--format text', '--reporter github'])(
     const file = algorithmFile(folder, 'stubborn', 'decide: () => 1');
     const { stdout } = await run('000 p1*1=p7', `--first 1 ${flags}`, file);
     expect(stdout).toContain(flags === '--format text' ? "tells p2 and p3 'p7'" : '000 p1*1=p7');
-    expect(stdout).not.toContain('p8');
+    expect(stdout.replaceAll(folder, '')).not.toContain('p8');
   },
 );
 
