@@ -1,22 +1,9 @@
 import { withPlainSpaces } from '../text/lookalike.js';
 import { GrowingBuffer, isSpace } from './bytes.js';
+import { FENCE_NOTE, fenceIn } from './code-fence.js';
 import type { Position } from './diagnostic.js';
 import { positionOf } from './encoding.js';
 import type { Reading } from './reading.js';
-
-/** Markup that can surround pasted third-party text, such as a log. */
-const WRAPPERS: readonly (readonly [
-  note: string,
-  isThere: (text: string) => boolean,
-  pattern: RegExp,
-])[] = [
-  [
-    'ignored the quote marker >',
-    (text) => text.startsWith('>') && !/^[^>\n]/m.test(text),
-    /^> ?/gm,
-  ],
-  ['ignored the code fence ```', (text) => /^\s*```/.test(text), /^[ \t]*```\w*[ \t]*$/gm],
-];
 
 const START: Position = { line: 1, column: 1 };
 
@@ -24,10 +11,13 @@ const START: Position = { line: 1, column: 1 };
 export function withoutWrappers(whole: string, reading: Reading): string {
   if (reading.isStrict) return whole;
   let text = withoutColours(whole, START, reading);
-  for (const [note, isPresent, pattern] of WRAPPERS) {
-    if (!isPresent(text)) continue;
-    reading.note(START, note);
-    text = text.replaceAll(pattern, '');
+  if (text.startsWith('>') && !/^[^>\n]/m.test(text)) {
+    reading.note(START, 'ignored the quote marker >');
+    text = text.replaceAll(/^> ?/gm, '');
+  }
+  if (/^\s*(?:```|~~~)/.test(text)) {
+    reading.note(START, FENCE_NOTE);
+    text = text.replaceAll(/^[ \t]*[`~].*/gm, (line) => (fenceIn(line) ? '' : line));
   }
   return dedent(text);
 }
@@ -60,7 +50,7 @@ function dedent(text: string): string {
     : text;
 }
 
-const [LINE_FEED, SPACE, BRACE, BACKTICK] = [0x0a, 0x20, 0x7b, 0x60];
+const [LINE_FEED, SPACE, BRACE, BACKTICK, TILDE] = [0x0a, 0x20, 0x7b, 0x60, 0x7e];
 
 /**
  * Blanks out Markdown code fences around JSON. Text formats handle fences themselves. Expects every
@@ -80,7 +70,7 @@ export async function* withoutFence(
     }
     head.add(chunk);
     isFenced = isFence(head.bytes);
-    if (isFenced) reading.note({ line: 1, column: 1 }, 'ignored the code fence ```');
+    if (isFenced) reading.note(START, FENCE_NOTE);
     if (isFenced !== undefined) yield isFenced ? blank(head.bytes) : head.bytes;
   }
   if (isFenced === undefined) yield head.bytes;
@@ -93,20 +83,22 @@ const MAX_PREFIX_BYTES = 1000;
 function isFence(bytes: Uint8Array): boolean | undefined {
   const first = bytes.findIndex((byte) => !isSpace(byte));
   if (first < 0) return bytes.length > MAX_PREFIX_BYTES ? false : undefined;
-  if (bytes[first] !== BACKTICK) return false;
+  const isTildes = bytes.subarray(first, first + 3).every((byte) => byte === TILDE);
+  if (bytes[first] !== BACKTICK && !isTildes) return false;
   const end = bytes.indexOf(LINE_FEED, first);
   const next = end < 0 ? -1 : bytes.subarray(end).findIndex((byte) => !isSpace(byte));
   if (next < 0) return bytes.length > MAX_PREFIX_BYTES ? false : undefined;
   return bytes[end + next] === BRACE;
 }
 
-/** No line of JSON begins with a backtick, not even inside a string. */
+/** No line of JSON begins with a backtick or a tilde, not even inside a string. */
 function fenceEraser(): (chunk: Uint8Array) => Uint8Array {
   let place: 'start' | 'fence' | 'text' = 'start';
   return (chunk) =>
     chunk.map((byte) => {
       if (byte === LINE_FEED) place = 'start';
-      else if (place === 'start' && !isSpace(byte)) place = byte === BACKTICK ? 'fence' : 'text';
+      else if (place === 'start' && !isSpace(byte))
+        place = byte === BACKTICK || byte === TILDE ? 'fence' : 'text';
       return place === 'fence' ? SPACE : byte;
     });
 }
