@@ -33,6 +33,8 @@ import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 /** Chunk size for reading, in bytes. */
 const CHUNK_SIZE = 1 << 18;
 
+const TEMPORARY_PREFIX = '.sameview-';
+
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
 export class DiskFiles implements Files {
   readonly #inputs = new Set<string>();
@@ -156,7 +158,7 @@ export class DiskFiles implements Files {
       return openTarget(path, path, 'w', async () => undefined);
     const destination = existing === undefined ? path : await realpath(path);
     // The name cannot be guessed. If it is taken, even by a link, opening the file fails.
-    const temporary = join(dirname(destination), `.sameview-${crypto.randomUUID()}.tmp`);
+    const temporary = join(dirname(destination), `${TEMPORARY_PREFIX}${crypto.randomUUID()}.tmp`);
     return lazyTarget(this.io, () =>
       openTarget(path, temporary, 'wx', async (isComplete) => {
         if (!isComplete) return rm(temporary, { force: true });
@@ -185,6 +187,11 @@ export class DiskFiles implements Files {
     if (this.#inputs.has(identityOf(existing))) return 'it is an input of this command';
     return (existing.mode & 0o222) === 0 ? 'it is read-only' : undefined;
   }
+}
+
+/** Whether a name is that of an output file that is still being written. */
+export function isTemporaryName(name: string): boolean {
+  return name.startsWith(TEMPORARY_PREFIX) && name.endsWith('.tmp');
 }
 
 function kindOf(it: Stats | Dirent): FolderEntry['kind'] {

@@ -1,10 +1,12 @@
-import { stat } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import type { WatchedFiles } from '../../commands/framework/host/context.js';
 import type { CommandHost } from '../../commands/framework/host/host.js';
 import { visible } from '../../support/text/escape.js';
 import { respond } from '../program/respond.js';
 import type { Io } from './io.js';
+import { LogFiles } from './log-files.js';
+import { observedFiles } from './observed-files.js';
+import { RunInputs } from './run-inputs.js';
 
 /** Polling also sees files that an editor replaces, and those on mounted disks. */
 const POLL_INTERVAL_MS = 200;
@@ -14,31 +16,41 @@ const SETTLING_TIME_MS = 50;
 
 const CHANGED = new Error('a watched file has changed');
 
-/** Reruns a command line whenever its files change, cancelling any work in progress. */
+/**
+ * Reruns a command line whenever a file changes that its latest run read or looked for. A change
+ * cancels any work in progress.
+ */
 export async function watch(
   io: Io,
   argv: readonly string[],
   hostFor: (io: Io) => Promise<CommandHost>,
-  { title, find, isListing }: WatchedFiles,
+  { title, paths }: WatchedFiles,
 ): Promise<never> {
   const stop = AbortSignal.any([io.signal, io.closed]);
   const withoutWatch = argv.filter((word) => word !== '--watch');
-  const known = new Set<string>();
-  const currentVersion = async (): Promise<string> => versionOf(isListing ? await find() : known);
+  const logs = new LogFiles();
+  const stdout = logs.observed(io.stdout);
+  const stderr = logs.observed(io.stderr);
+  const inputs = new RunInputs((path) => logs.includes(path));
 
   for (;;) {
-    for (const file of await find()) {
-      known.add(file);
+    inputs.startRun();
+    for (const path of paths) {
+      inputs.add({ kind: 'read', path });
     }
-    const version = await currentVersion();
 
     const outdated = new AbortController();
     const signal = AbortSignal.any([stop, outdated.signal]);
-    const answered = respond(withoutWatch, await hostFor({ ...io, signal })).then(
-      () => io.stderr.write(`\nWatching ${visible(title)}. Press Ctrl-C to stop.\n`),
+    const host = await hostFor({ ...io, stdout, stderr, signal });
+    const answered = respond(withoutWatch, {
+      ...host,
+      files: observedFiles(host.files, (access) => inputs.add(access)),
+      onFileAccess: (access) => inputs.addReported(access),
+    }).then(
+      () => stderr.write(`\nWatching ${visible(title)}. Press Ctrl-C to stop.\n`),
       (error: unknown) => outdated.abort(error),
     );
-    while (!signal.aborted && (await currentVersion()) === version) {
+    while (!signal.aborted && !inputs.haveChanged()) {
       await setTimeout(POLL_INTERVAL_MS);
     }
 
@@ -48,15 +60,6 @@ export async function watch(
       throw signal.reason;
     }
     await setTimeout(SETTLING_TIME_MS);
-    await io.stderr.write('\n──── changed, running again ────\n\n');
+    await stderr.write('\n──── changed, running again ────\n\n');
   }
-}
-
-/** Returns a text that changes whenever one of the files is written, replaced or renamed. */
-async function versionOf(files: Iterable<string>): Promise<string> {
-  const versions = Array.from(files, async (file) => {
-    const status = await stat(file).catch(() => undefined);
-    return `${file} ${status?.ino} ${status?.mtimeMs} ${status?.size}`;
-  });
-  return (await Promise.all(versions)).join();
 }

@@ -1,9 +1,6 @@
-import { PROOF_FILE } from '../../scenario/proof-comments.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
-import { type Files, isFolder } from '../framework/host/files.js';
 import { assertNotInScenario, needsShell } from '../framework/host/host.js';
-import { isHidden, walkFolder } from '../framework/input/walk.js';
 
 /**
  * `--watch` for `check` and `draw`: reruns the command whenever one of its files changes.
@@ -32,23 +29,5 @@ export async function watchProofs(context: Context, operands: readonly string[])
     throw usageError('--watch needs an existing file', hint);
   }
 
-  return watch({
-    title: existing.join(', '),
-    find: () => pathsOf(files, operands),
-    isListing: true,
-  });
-}
-
-/** Replaces each folder with the proofs that are in it now. */
-async function pathsOf(files: Files, operands: readonly string[]): Promise<readonly string[]> {
-  const paths: string[] = [];
-  for (const operand of operands) {
-    if (await isFolder(files, operand)) {
-      const contents = await walkFolder(files, operand, isHidden);
-      paths.push(...contents.files.map(({ path }) => path).filter((path) => PROOF_FILE.test(path)));
-    } else {
-      paths.push(operand);
-    }
-  }
-  return paths;
+  return watch({ title: existing.join(', '), paths: existing });
 }

@@ -22,6 +22,12 @@ export interface SearchProgress {
   readonly isFound: boolean;
 }
 
+/** A use of a path, which need not exist. Looking for a file counts as reading it. */
+export interface FileAccess {
+  readonly kind: 'read' | 'list' | 'write';
+  readonly path: string;
+}
+
 /**
  * Resource limits and callbacks for user code. The code runs in a separate process so that it can
  * be stopped, but it is not sandboxed.
@@ -44,6 +50,8 @@ export interface Limits {
   readonly log?: (text: string) => void;
   /** Called periodically with the progress so far. */
   readonly progress?: (progress: SearchProgress) => void;
+  /** Receives the paths that a module or a Python file uses, including those of its imports. */
+  readonly onFileAccess?: ((access: FileAccess) => void) | undefined;
   /** Aborts the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }

@@ -106,6 +106,7 @@ export async function performIsolated<T>(
       python,
       rules: rules === undefined ? undefined : { file: resolve(files.directory, rules) },
       signal: context.signal,
+      onFileAccess: context.onFileAccess,
       log: (text) => printed.add(text),
       progress: (progress) => {
         const { line, kept } = timer.read(progress);

@@ -86,8 +86,10 @@ export async function performIsolatedTask(
   const known = bundled.get(task.reference);
   if (known && !limits.rules && isSmall(known, task.job, limits))
     return runToEnd(jobSteps(known, task.job));
+  const { python, rules, onFileAccess } = limits;
+  const reportsFiles = onFileAccess !== undefined;
   const answer = await platform.performSupervised(
-    { ...task, isBundled: known !== undefined, python: limits.python, rules: limits.rules },
+    { ...task, isBundled: known !== undefined, python, rules, reportsFiles },
     limits,
   );
   if (answer.kind === 'bug') throw new Error(answer.error);

@@ -51,6 +51,7 @@ export function startPython(directory: string, options: ExternalOptions, hashSee
   const { python, timeout, memory, keepAlive } = options;
   const candidates = python ? [python] : pythonCandidates(process.env, process.platform);
   const args = ['-B', '-c', BOOTSTRAP, DRIVER, `${timeout / 1000}`, `${memory}`];
+  if (options.onFileAccess) args.push('report-files');
   // A fixed seed makes sets of strings iterate in the same order in every run.
   const env = { ...process.env, PYTHONHASHSEED: String(hashSeed) };
   let tooOld: string | undefined;

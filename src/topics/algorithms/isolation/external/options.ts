@@ -1,3 +1,5 @@
+import type { Limits } from '../../algorithm/limits.js';
+
 /** How to run an algorithm that is written in another language. */
 export interface ExternalOptions {
   /** Time limit in milliseconds for each call, and for starting the program. */
@@ -10,6 +12,7 @@ export interface ExternalOptions {
   readonly python?: string | undefined;
   /** Set if the algorithm is searched under supervision, which confirms every counterexample. */
   readonly isSearch?: boolean;
+  readonly onFileAccess?: Limits['onFileAccess'];
   /** Tells the supervisor that this thread is waiting for the program, within the time limit. */
   readonly keepAlive?: () => void;
 }

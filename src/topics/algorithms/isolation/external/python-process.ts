@@ -24,14 +24,20 @@ export function processHost(directory: string, options: ExternalOptions): Python
   };
 }
 
-function interpreterIn(program: Program, { timeout }: ExternalOptions): PythonInterpreter {
+function interpreterIn(program: Program, options: ExternalOptions): PythonInterpreter {
+  const { timeout, onFileAccess } = options;
   const exchange: PythonInterpreter['exchange'] = (request, onCall) => {
     program.write(`${request}\n`);
     for (;;) {
       const read = program.read(timeLimit(timeout + GRACE_MS));
       if (typeof read === 'string') return faultOf(program, read);
       if (read.line.startsWith('{')) return read.line;
-      onCall?.(Number(read.line));
+      if (read.line.startsWith('[')) {
+        const [kind, path] = JSON.parse(read.line);
+        onFileAccess?.({ kind, path });
+      } else {
+        onCall?.(Number(read.line));
+      }
     }
   };
   const sharedCell = once(() => CallCell.create((path) => exchange(JSON.stringify(path))));

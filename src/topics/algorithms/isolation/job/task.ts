@@ -20,6 +20,8 @@ export interface Task {
   /** The interpreter for a Python file. */
   readonly python?: string | undefined;
   readonly rules?: Limits['rules'];
+  /** Whether `Limits.onFileAccess` is set. */
+  readonly reportsFiles?: boolean;
   /**
    * `refute`, `valence` and `replay` run the functions with those names. `load` only lists the
    * module's other algorithms. `malformed` attacks a proven algorithm with damaged messages, and

@@ -1,5 +1,5 @@
 import { deserialize, serialize } from 'node:v8';
-import type { SearchProgress } from '../../algorithm/limits.js';
+import type { FileAccess, SearchProgress } from '../../algorithm/limits.js';
 import type { CurrentCall } from '../../engine/runtime/recorder.js';
 import type { Task, TaskResult } from '../job/task.js';
 
@@ -21,6 +21,7 @@ export type HostReport =
       readonly current: CurrentCall | undefined;
     }
   | { readonly kind: 'printed'; readonly text: string }
+  | { readonly kind: 'file'; readonly access: FileAccess }
   | { readonly kind: 'answer'; readonly answer: TaskResult };
 
 /** Encodes a message as one line. JSON cannot be used because results contain bigints. */

@@ -1,13 +1,14 @@
 import { writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import {
+  BroadcastChannel,
   MessageChannel,
   type MessagePort,
   receiveMessageOnPort,
   Worker,
 } from 'node:worker_threads';
 import { describe } from '../../algorithm/describe.js';
-import type { Limits } from '../../algorithm/limits.js';
+import type { FileAccess, Limits } from '../../algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../engine/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import type { Task, TaskResult } from '../job/task.js';
@@ -22,7 +23,7 @@ import {
   readHostLine,
 } from './host-report.js';
 import { killGroup, killMarked, MARKER_VARIABLE } from './kill-processes.js';
-import type { ThreadMessage, WorkerInput } from './worker-messages.js';
+import { FILE_CHANNEL, type ThreadMessage, type WorkerInput } from './worker-messages.js';
 
 /*
  * The watchdog: the main thread of the child process that run-in-process.ts starts. The algorithm
@@ -93,11 +94,24 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
     log: (text) => sendReport({ kind: 'printed', text }),
     progress: (searched) => sendReport({ kind: 'progress', searched, current }),
   };
+  const flushAccesses = forwardAccesses((access) => sendReport({ kind: 'file', access }));
   // This may start further threads, to check that a counterexample can be reproduced.
   const answer = await performConfirmed(task, limits, performInThread).catch(
     (error: Error): TaskResult => ({ kind: 'bug', error: String(error.stack) }),
   );
+  flushAccesses();
   sendReport({ kind: 'answer', answer });
+}
+
+/** Forwards the reports of file-accesses.ts. Returns a function that forwards those still queued. */
+function forwardAccesses(send: (access: FileAccess) => void): () => void {
+  const channel = new BroadcastChannel(FILE_CHANNEL);
+  channel.onmessage = (event) => send(event.data);
+  // Node's types lack this overload.
+  const receive = () => receiveMessageOnPort(channel as unknown as MessagePort);
+  return () => {
+    for (let queued = receive(); queued; queued = receive()) send(queued.message);
+  };
 }
 
 /** Runs a task in a new thread. If the thread exceeds a limit, it ends with this process. */

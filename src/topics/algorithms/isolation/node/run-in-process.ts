@@ -58,6 +58,7 @@ function awaitResult(child: ChildProcess, task: Task, limits: Limits): Promise<T
       if (report === undefined) return;
       if (report.kind === 'answer') resolve(report.answer);
       else if (report.kind === 'printed') log?.(report.text);
+      else if (report.kind === 'file') limits.onFileAccess?.(report.access);
       else {
         progress?.(report.searched);
         last = report.current;

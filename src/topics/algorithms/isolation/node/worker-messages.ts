@@ -16,6 +16,9 @@ export interface WorkerInput {
   readonly translations: Translations;
 }
 
+/** The broadcast channel for `FileAccess` reports, which come from several threads. */
+export const FILE_CHANNEL = 'sameview-files';
+
 /** A message from the thread. `written` means that the module's output has been flushed. */
 export type ThreadMessage =
   | { readonly kind: 'translated'; readonly translations: Translations }

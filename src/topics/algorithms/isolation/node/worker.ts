@@ -3,6 +3,7 @@ import type { PlanProgress } from '../../algorithm/plan-progress.js';
 import { Recorder } from '../../engine/runtime/recorder.js';
 import { runJob, watchBuiltIns } from '../job/run-job.js';
 import { loadTask } from '../load/load-task.js';
+import { reportFileAccesses } from './file-accesses.js';
 import type { ThreadMessage, WorkerInput } from './worker-messages.js';
 
 /*
@@ -16,6 +17,7 @@ import type { ThreadMessage, WorkerInput } from './worker-messages.js';
 const { task, limits, cells, port, translations } = workerData as WorkerInput;
 for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, key);
 const post: (message: ThreadMessage) => void = port.postMessage.bind(port);
+const onFileAccess = task.reportsFiles ? reportFileAccesses() : undefined;
 const changedBuiltIn = watchBuiltIns();
 
 /** Tells the watchdog about each stage. */
@@ -37,6 +39,7 @@ async function serve(): Promise<void> {
     size: { n: task.job.setting.n, f: task.job.setting.f },
     python: task.python,
     isSearch: task.job.kind !== 'replay',
+    onFileAccess,
     keepAlive: () => recorder.noteStep(),
   });
   post({ kind: 'translated', translations });

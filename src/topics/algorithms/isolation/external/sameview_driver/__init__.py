@@ -1,6 +1,7 @@
 """Runs a user's Python algorithm for sameview, one call per request. See ../python.ts.
 
 serve.py         reads requests, writes replies, and enforces the time and memory limits
+accesses.py      reports the files that the user's code uses
 embedded.py      takes the place of serve.py in a browser
 dispatch.py      turns a request into a call
 load.py          checks the user's class, which importer.py imports

@@ -3,6 +3,8 @@
 A request that makes many calls writes a line with a number as each call begins. A request that is
 only a string names a file to note these numbers in (`call-cell.ts`). After that, an occasional line
 is enough to show that this process is alive.
+
+A line such as ["read", "/a/b.py"] reports a file access.
 """
 
 from __future__ import annotations
@@ -17,6 +19,7 @@ import time
 import traceback
 from typing import NoReturn
 
+from .accesses import AccessReporter
 from .dispatch import Dispatcher, Reply, encoded
 from .failure import Failure
 from .printed import collect_output
@@ -42,7 +45,7 @@ class Server:
         self.started: float | None = None
         self.cell: memoryview | None = None
         self.reported = 0.0
-        self.lock = threading.Lock()
+        self.lock = threading.RLock()
         if sys.platform != "win32":
             os.register_at_fork(before=reap_children)
 
@@ -74,6 +77,11 @@ class Server:
         self.reported = now
         with self.lock:
             os.write(self.replies.fileno(), b"%d\n" % number)
+
+    def report_access(self, kind: str, path: str) -> None:
+        """Writes at once, because the algorithm may end this process before it can reply."""
+        with self.lock:
+            os.write(self.replies.fileno(), f"{json.dumps([kind, path])}\n".encode())
 
     def reply(self, content: Reply) -> None:
         with self.lock:
@@ -121,4 +129,8 @@ def peak_mebibytes() -> float:
 
 
 def main() -> NoReturn:
-    Server(*map(float, sys.argv[2:])).serve()
+    seconds, mebibytes, *flags = sys.argv[2:]
+    server = Server(float(seconds), float(mebibytes))
+    if "report-files" in flags:
+        AccessReporter(server.report_access).install()
+    server.serve()
