@@ -91,6 +91,16 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'check -', stdin: ' '.repeat(16 * 1024 * 1024 + 1) },
   },
   {
+    what: 'Lines above the header',
+    maximum: '10,000 (up to 16 MiB)',
+    past: { line: 'check -', stdin: 'Words.\n'.repeat(10_001) },
+  },
+  {
+    what: 'A step with markup, on one line',
+    maximum: '2,000 characters',
+    past: { line: 'check -', stdin: `sameview/chain 1\nn=3 f=1\n$000${'\\ '.repeat(1000)}p0@1$` },
+  },
+  {
     what: 'Proof file size',
     maximum: '1 MiB',
     past: { line: 'check -', stdin: `sameview/proof 1\n#${' '.repeat(1 << 20)}` },

@@ -12,6 +12,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   goals: () => import('./goals.js'),
   formats: () => import('./formats.js'),
   grade: () => import('./grade.js'),
+  layouts: () => import('./layouts.js'),
   limits: () => import('./limits.js'),
   pairs: () => import('./pairs.js'),
   plan: () => import('./plan.js'),

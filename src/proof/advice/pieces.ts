@@ -31,10 +31,10 @@ function startsPiece(fault: ChainFault): boolean {
   return fault.kind === 'unreadable' && fault.startsPiece === true;
 }
 
-/** Whether a ~ before each piece would be a valid link. */
+/** Whether a ~ before each piece would be a valid link. That is assumed if a text is too long. */
 async function lacksOnlySigns(source: CheckedSource): Promise<boolean> {
   const lines = linesIn(source);
-  if (lines === undefined) return false;
+  if (lines === undefined) return true;
   const faultsIn = async (text: string): Promise<readonly ChainFault[]> => {
     const checked = await checkAgain({ ...source, text }, { all: true, gaps: 'reject' });
     return checked.status === 'rejected' ? checked.faulty.faults : [];

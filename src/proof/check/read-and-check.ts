@@ -3,12 +3,12 @@ import type { Connector } from '../../similarity/connect/connector.js';
 import type { Gap } from '../../similarity/connect/fill-gaps.js';
 import type { Invalid, Position } from '../../support/input/diagnostic.js';
 import { type Input, openInput } from '../../support/input/input.js';
-import { LINE_FEED } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
 import { FaultList, unreadableFault } from '../faults/faults.js';
-import { type ChainPreview, MAX_LINES_IN_PIECES } from '../read/look-ahead.js';
+import type { ChainPreview } from '../read/look-ahead.js';
 import { readSteps, type StepsRead } from '../read/read.js';
 import type { ChainHeader } from '../read/step.js';
+import { FIRST_PART } from '../read/step-builder.js';
 import { claimOf, suppliedModel } from '../requirements/requirements.js';
 import type { ChainContents, StatementsSummary } from './checked-chain.js';
 import { type ChainCheckOptions, run } from './options.js';
@@ -50,16 +50,18 @@ export function chooseForm(preview: ChainPreview, options: ChainCheckOptions): C
   }
 
   const { wholeText: text, secondPieceAt } = preview;
-  const isLenient = !preview.input.reading.isStrict;
-  if (isLenient && secondPieceAt && text && countLines(text) <= MAX_LINES_IN_PIECES) {
-    return { kind: 'pieces', text, secondPieceAt };
+  const { reading } = preview.input;
+  if (reading.isStrict || secondPieceAt === undefined) {
+    return { kind: 'plain' };
   }
-  return { kind: 'plain' };
-}
-
-function countLines(text: Uint8Array): number {
-  // A line feed at the very end does not start another line.
-  return 1 + text.subarray(0, -1).filter((byte) => byte === LINE_FEED).length;
+  if (preview.isTooLongForPieces) {
+    reading.note(
+      secondPieceAt,
+      `this line does not continue the chain, and a chain in pieces is limited to ${FIRST_PART}`,
+    );
+    return { kind: 'plain' };
+  }
+  return text ? { kind: 'pieces', text, secondPieceAt } : { kind: 'plain' };
 }
 
 /** Reads a text in the given form, and checks each of its steps. */

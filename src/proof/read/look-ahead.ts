@@ -7,16 +7,13 @@ import type { SuppliedModel } from './model-line.js';
 import { textReader } from './plain-chain.js';
 import { PlainStart } from './plain-start.js';
 import type { ChainHeader, ReadStep, StepConsumer, Unreadable } from './step.js';
-import { FIRST_STEPS } from './step-builder.js';
+import { FIRST_MEBIBYTES, FIRST_STEPS } from './step-builder.js';
 
 /** Maximum number of bytes to look ahead, all of which are held in memory. */
-const MAX_BYTES = 4 << 20;
+const MAX_BYTES = FIRST_MEBIBYTES << 20;
 
 /** A text with more syntax errors than this is hardly a chain, and each takes time to explain. */
 const MAX_ERRORS = 20;
-
-/** Maximum number of lines in a plain chain whose pieces are tried as statements. */
-export const MAX_LINES_IN_PIECES = 1000;
 
 /** What the start of a chain shows. */
 export interface ChainPreview {
@@ -26,6 +23,8 @@ export interface ChainPreview {
   readonly hasStatements: boolean;
   /** The first place at which a line does not continue the chain above it. */
   readonly secondPieceAt?: Position | undefined;
+  /** Whether the text has more steps or bytes than can be read as separate pieces. */
+  readonly isTooLongForPieces?: boolean;
   /** Missing for JSON and for a text that starts with plain links, whose size is fixed anyway. */
   readonly statedModel?: Model | undefined;
   /** Set if the text is so short that all of it has been seen, and so can be read again. */
@@ -43,9 +42,20 @@ export async function lookAhead(input: Input, supplied: SuppliedModel): Promise<
     return { input: buffer.rewind(), hasStatements: false, wholeText: buffer.wholeText };
   }
 
-  const { hasStatements, secondPieceAt, statedModel } = await parseFirstSteps(buffer, supplied);
+  const { hasStatements, secondPieceAt, statedModel, terms } = await parseFirstSteps(
+    buffer,
+    supplied,
+  );
   const { wholeText } = buffer;
-  return { input: buffer.rewind(), hasStatements, secondPieceAt, statedModel, wholeText };
+  const isTooLongForPieces = buffer.isFull || terms >= FIRST_STEPS;
+  return {
+    input: buffer.rewind(),
+    hasStatements,
+    secondPieceAt,
+    isTooLongForPieces,
+    statedModel,
+    wholeText,
+  };
 }
 
 /** Recognises a text like those that `generate` writes, which is much faster than parsing it. */
@@ -98,12 +108,15 @@ class FirstSteps implements StepConsumer {
   statedModel: Model | undefined;
   hasStatements = false;
   secondPieceAt: Position | undefined;
+  /** The number of executions, including those that repeat the one before. */
+  terms = 0;
   #steps = 0;
   #pieces = 0;
   #errors = 0;
 
   /** Returns whether later steps could still change how the text is read. */
   take(step: ReadStep | Unreadable): boolean {
+    this.terms++;
     if (step.kind === 'step') {
       if (step.sign !== '=') {
         this.#steps++;
@@ -114,7 +127,7 @@ class FirstSteps implements StepConsumer {
     if (step.startsPiece) {
       this.secondPieceAt ??= step.diagnostic.at;
       this.#pieces++;
-      if (this.#pieces <= MAX_LINES_IN_PIECES) {
+      if (this.#pieces <= FIRST_STEPS) {
         return true;
       }
     }

@@ -31,6 +31,7 @@ function spelling(sign: Sign, start: string): Rule {
 function tableRow(_: string, row: string): string {
   return row
     .replace(/^\s*\|\s*\d\d?[.)]?\s*(?=\|[\s|-]*(?:[^\s|p-]|p\d+\s*\|))/, (it) => blank('', it))
+    .replace(/^\s*\|\s*[1-9]\d*[.)]?\s*(?=\|\s*(?:p\d+|-)\s*\|)/, (it) => blank('', it))
     .replace(/^[\s|]*\|\s*-\s*(?=\|)/, (it) => blank('', it))
     .replace(/(?<=^[\s|]*)[\s|](?=p\d+\s*\|)/, '~')
     .replaceAll('|', ' ');
@@ -69,6 +70,9 @@ const COMPARISON = `(?:${(['≤', '≥', '≠', '<', '>'] as const).map(clauseSi
 /** How a clause goes on after its "for": with a comparison, or with the values of a variable. */
 const RELATION = String.raw`${SUM}\s*${COMPARISON}|[a-oq-z]\s*${clauseSign('=')}`;
 const CONDITION = String.raw`(?:[a-z]\s*,\s*)*(?:${RELATION})`;
+
+/** The number of a list item. A long number that starts with 0 is more likely to be inputs. */
+const ITEM = String.raw`(?:\d{1,3}|[1-9]\d+)`;
 
 export const TITLE_NOTE = 'the title of a statement was skipped';
 const TABLE_NOTE = 'a Markdown table was read row by row';
@@ -122,7 +126,12 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
   { message: TABLE_NOTE, rules: [[/^\s*\|.*/gs, tableRow]] },
   {
     message: 'a list marker was skipped',
-    rules: [[/^\s*(?:[-*+•◦‣·]|\(?(?:\d{1,3}|[a-z])\)|\d{1,3}[.:])(?:\s+|(?=[~≈]))/g, blank]],
+    rules: [
+      rule(
+        String.raw`^\s*(?:[\-*+•◦‣·]|\(?(?:${ITEM}|[a-z])\)|${ITEM}[.:])(?:\s+|(?=[~≈]))`,
+        blank,
+      ),
+    ],
   },
   {
     message: TITLE_NOTE,
@@ -133,7 +142,7 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
     rules: [
       // After a sign, a number in parentheses may be meant as the inputs.
       rule(
-        String.raw`\((?:[1-9]\d?(?:\.\d\d?)?[a-z]?|\*+)\)\s*$` +
+        String.raw`\((?:[1-9]\d*(?:\.\d+)?[a-z]?|\*+)\)\s*$` +
           String.raw`(?<=[^\s_^@:\-]\s+\(.*)(?<!(?:[~≈](?:${PROCESS})?|=)\s*\([^\(]*)`,
         blank,
       ),

@@ -7,6 +7,7 @@ import { type TextLine, textLine, typedPosition, typedSpan } from '../../support
 import type { Reading } from '../../support/input/reading.js';
 import { normalizeLine } from '../../support/text/lookalike.js';
 import { MARKUP, PROCESS, SIMILAR, TITLE_NOTE } from './markup-rules.js';
+import { MAX_MARKUP_LENGTH, sectionsOf } from './markup-sections.js';
 
 /** Reports that text at an offset in the line was reinterpreted. */
 type Note = (offset: number, message: string, found?: string) => void;
@@ -28,16 +29,20 @@ export function plainLine(line: TextLine, reading: Reading): TextLine | undefine
   const plain = textLine(text, line.number);
   const typedAt: TextLine['typedAt'] = (offset) => {
     const { from, to } = spanOf(offset);
-    return { ...typedSpan(line, from), to: typedSpan(line, to - 1).to };
+    const first = typedSpan(line, from);
+    return to === from + 1 ? first : { ...first, to: typedSpan(line, to - 1).to };
   };
-  return plain && { ...plain, comment: line.comment, wraps: line.wraps, typedAt };
+  return plain && { ...line, text: plain.text, indent: plain.indent, typedAt };
 }
 
 /** The title that was removed from a line, such as `Lemma 1` for `\textbf{Lemma 1:}`. */
 export function titleOf(line: TextLine): string | undefined {
   if (line.typedAt === undefined) return undefined;
+  const start = line.typedAt(line.indent);
+  // A sign that has moved here from the line above does not bring its title along.
+  if (start.line !== line.number) return undefined;
   let title: string | undefined;
-  withoutMarkup(line.typedAt(line.indent).typed, (_, message, found) => {
+  withoutMarkup(start.typed.slice(0, MAX_MARKUP_LENGTH), (_, message, found) => {
     if (message === TITLE_NOTE) title = found?.trim().slice(0, -1);
   });
   return title;
@@ -52,6 +57,7 @@ interface RewrittenLine {
 const REWRITTEN = new BoundedCache<string, RewrittenLine>(512);
 
 function withoutMarkup(text: string, note: Note): EditedText {
+  if (UNMARKED.test(text)) return new EditedText(text);
   if (text.length > MAX_MARKUP_LENGTH) return rewritten(text, note);
   const notes: Parameters<Note>[] = [];
   const line =
@@ -62,12 +68,20 @@ function withoutMarkup(text: string, note: Note): EditedText {
 }
 
 function rewritten(text: string, note: Note): EditedText {
-  let plain = withPlainScripts(new EditedText(text)).replace(
+  const plain = withPlainScripts(new EditedText(text)).replace(
     NAME_OR_OTHER,
     ([found, name], offset) =>
       name ?? normalizeLine(found, (at, message) => note(offset + at, message)),
   );
-  if (text.length > MAX_MARKUP_LENGTH || UNMARKED.test(plain.text)) return plain;
+  if (plain.text.length <= MAX_MARKUP_LENGTH) return withRules(plain, note);
+  return EditedText.concat(
+    sectionsOf(plain.text).map((span) => withRules(plain.slice(span), note)),
+  );
+}
+
+function withRules(section: EditedText, note: Note): EditedText {
+  if (section.text.length > MAX_MARKUP_LENGTH || UNMARKED.test(section.text)) return section;
+  let plain = section;
   for (const { message, rules } of MARKUP)
     for (const [pattern, write] of rules)
       plain = plain.replace(pattern, ([found, group = ''], offset) => {
@@ -76,6 +90,26 @@ function rewritten(text: string, note: Note): EditedText {
       });
   return plain;
 }
+
+/** Returns the offset of a step in a plain line that has kept its markup because it is too long. */
+export function unreadMarkupIn(plain: string): number | undefined {
+  if (plain.length <= MAX_MARKUP_LENGTH) return undefined;
+  const hasMarkup = (text: string): boolean => plainNotation(text) !== text;
+  return sectionsOf(plain).find(({ from, to }) => {
+    const step = plain.slice(from, to);
+    const ends = [step.slice(0, MAX_MARKUP_LENGTH), step.slice(-MAX_MARKUP_LENGTH)];
+    return step.length > MAX_MARKUP_LENGTH && ends.some(hasMarkup);
+  })?.from;
+}
+
+/** Whether a line ends with a sign in any spelling, and so lacks the sign's execution. */
+export function endsWithSign(text: string): boolean {
+  const lastWord = text.slice(text.lastIndexOf(' ') + 1);
+  return !PLAIN_WORD.test(lastWord) && TRAILING_SIGN.test(plainNotation(text).trimEnd());
+}
+
+/** Inputs, a failure or a name. Most lines end like this, and do not need the slow markup rules. */
+const PLAIN_WORD = /^(?:\d+|(?:p\d+[@!?/]|[A-Zαβ][_^])[\di-np_^{}:,+-]+)$/;
 
 /**
  * Returns the separator that joins two lines of plain notation if `next` continues a wrapped
@@ -109,7 +143,4 @@ const NAME_OR_OTHER = new RegExp(
 );
 
 /** The usual lines of a chain, which no rule would change. */
-const UNMARKED = /^ *(?:~[\dp @:,!?/-]*\d)?$/;
-
-/** Some patterns take quadratic time, so longer lines keep their markup. */
-const MAX_MARKUP_LENGTH = 2000;
+const UNMARKED = /^(?!.*~~| *\d+:) *(?:[~\d][\dp @:,!?/~-]*)?$/;

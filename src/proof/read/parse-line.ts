@@ -9,6 +9,7 @@ import { ELLIPSIS } from '../../model/notation/signs.js';
 import { type Invalid, invalid, toInvalid } from '../../support/input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
 import { quote } from '../../support/text/json.js';
+import { indexLimitIn } from './index-limits.js';
 import { leftoverIn } from './leftovers.js';
 import type { Unreadable } from './step.js';
 import { exampleFor, notALink, unexpected, unexpectedInPattern } from './syntax-hint.js';
@@ -27,7 +28,11 @@ export interface LineContext {
    * Whether the markup that sameview understands has been removed, so that any other is unknown.
    */
   readonly isPlain?: boolean;
+  /** Whether a syntax error only leads to another attempt, and so needs no costly explanation. */
+  readonly isTrial?: boolean;
 }
+
+const UNEXPLAINED = invalid('format.syntax', undefined, 'this line is not in plain notation');
 
 const MODEL_FIELD = /^\s*(?:rounds|failures|values|first|validity|uniform|deadline)\s*=/;
 
@@ -53,7 +58,10 @@ function* parseTerms(line: TextLine, context: LineContext): Generator<ParsedTerm
     const isLast = term.textAt + term.text.length >= line.text.length;
     const fault =
       count === context.count &&
-      startFault(term, line, { ...context, needsNoSign: needsNoSign(value, isLast, context) });
+      startFault(term, line, {
+        ...context,
+        needsNoSign: needsNoSign(value, isLast, line, context),
+      });
     const mayStartPiece = count > 0 && value.kind !== 'invalid';
     if (fault) return yield mayStartPiece ? { ...fault, startsPiece: true } : fault;
     if (value.kind === 'invalid')
@@ -68,10 +76,15 @@ type TermFault = NotationFault | PatternFault;
 type TermValue = ParsedTerm['value'] | { readonly kind: 'invalid'; readonly fault: TermFault };
 
 /** A line may repeat the last execution before it goes on, as in `α^1 ≈ α^2`. */
-function needsNoSign(value: TermValue, isLast: boolean, { mayStandAlone }: LineContext): boolean {
+function needsNoSign(
+  value: TermValue,
+  isLast: boolean,
+  line: TextLine,
+  { mayStandAlone }: LineContext,
+): boolean {
   if (value.kind === 'ellipsis') return true;
   const isExecution = value.kind !== 'invalid' || value.fault instanceof PatternFault;
-  return isExecution && (!isLast || mayStandAlone);
+  return isExecution && (!isLast || line.isContinued || mayStandAlone);
 }
 
 /** The error for a definition of a word, such as `Good_m := …`. */
@@ -100,10 +113,11 @@ function valueIn(
 function startFault(
   { sign, witness }: LineTerm,
   line: TextLine,
-  { count, needsNoSign, isPlain }: LineContext & { readonly needsNoSign: boolean },
+  { count, needsNoSign, isPlain, isTrial }: LineContext & { readonly needsNoSign: boolean },
 ): Invalid | undefined {
   const { text, indent } = line;
   if (count > 0 && (sign || needsNoSign)) return undefined;
+  if (count > 0 && isTrial) return UNEXPLAINED;
   const at = typedPosition(line, indent);
   const { typed } = typedSpan(line, indent);
   const leftover = count > 0 && isPlain && leftoverIn(text, false);
@@ -122,8 +136,11 @@ function notationFault(
   fault: TermFault,
   term: LineTerm,
   line: TextLine,
-  { model, first, count: index, isPlain }: LineContext,
+  { model, first, count: index, isPlain, isTrial }: LineContext,
 ): Unreadable {
+  if (isTrial && 'expected' in fault) return UNEXPLAINED;
+  const limit = 'expected' in fault && indexLimitIn(term);
+  if (limit) return invalid('format.syntax', typedPosition(line, limit.offset), limit.message);
   const rest = line.text.slice(fault.column - 1);
   const leftover = isPlain && 'expected' in fault && leftoverIn(rest, term.sign !== undefined);
   if (leftover) {

@@ -20,6 +20,12 @@ import type { ParsedTerm } from './terms.js';
 /** A text has statements if a definition or a variable occurs within this many steps. */
 export const FIRST_STEPS = 10_000;
 
+/** It must also occur within this many MiB, because they are held in memory. */
+export const FIRST_MEBIBYTES = 4;
+
+/** Both limits, for messages. */
+export const FIRST_PART = `${grouped(FIRST_STEPS)} steps and ${FIRST_MEBIBYTES} MiB`;
+
 /**
  * Whether an ellipsis over a family, which ends at this term, stands for its members' links. A text
  * says why it does not.
@@ -300,7 +306,7 @@ function misplaced(term: ParsedTerm): Unreadable {
     'format.syntax',
     positionIn(term, term.textAt, undefined),
     'a plain chain cannot have definitions or variables',
-    `put one of them within the first ${grouped(FIRST_STEPS)} steps, or write this step out`,
+    `put one of them within the first ${FIRST_PART}, or write this step out`,
   );
   return { ...error, isStatement: true };
 }

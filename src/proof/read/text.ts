@@ -14,8 +14,10 @@ import {
 import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
-import type { FastPath, TextGrammar } from '../../support/input/text-reader.js';
-import { plainLine, plainNotation, wrapSeparator } from './markup.js';
+import type { FastPath, LineJoiner, TextGrammar } from '../../support/input/text-reader.js';
+import { grouped } from '../../support/text/count.js';
+import { plainLine, plainNotation, unreadMarkupIn } from './markup.js';
+import { MAX_MARKUP_LENGTH } from './markup-sections.js';
 import {
   chainModel,
   completeModel,
@@ -29,6 +31,7 @@ import { parseLine } from './parse-line.js';
 import type { ChainHeader, Unreadable } from './step.js';
 import type { ParsedTerm } from './terms.js';
 import { termsOf } from './terms.js';
+import { WrappedLines } from './wrapped-lines.js';
 
 const NO_MODEL = 'the chain has no model';
 
@@ -123,24 +126,8 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
     return body.add(this.#parseLeniently(line, body));
   }
 
-  /** Joins a wrapped line with `next`. Returns undefined if `next` does not continue it. */
-  join(line: TextLine, next: TextLine): TextLine | undefined {
-    if (next.text[next.indent] === '~') return undefined;
-    const [head, tail] = [plainNotation(line.text), plainNotation(next.text)];
-    const separator = wrapSeparator(head, tail);
-    if (separator === undefined || head.trim() === '') return undefined;
-    const [first, second] = [plainLine(line, this.reading)!, plainLine(next, this.reading)!];
-    const { indent } = second;
-    this.reading.note(typedPosition(second, indent), 'a wrapped line was joined');
-    const start = first.text.length + separator.length;
-    return {
-      ...first,
-      text: first.text + separator + second.text.slice(indent),
-      comment: next.comment,
-      wraps: (line.wraps ?? 0) + 1,
-      typedAt: (offset) =>
-        offset < start ? typedSpan(first, offset) : typedSpan(second, offset - start + indent),
-    };
+  joiner(): LineJoiner<Result> {
+    return new WrappedLines(this.reading, (line) => this.line(line));
   }
 
   /** Whether a line is neither notation nor, as far as one can tell, a mistyped step. */
@@ -160,13 +147,18 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   #parseLeniently(line: TextLine, body: Body): Iterable<ParsedTerm> | Unreadable {
     const { count, mayStandAlone, definitions } = body;
     const context = { model: definitions.model, first: definitions.first, count, mayStandAlone };
-    const result = parseLine(this.#withF(line), context);
-    const isSyntaxError = 'kind' in result && result.diagnostic.code === 'format.syntax';
-    if (!isSyntaxError || this.reading.isStrict) return result;
+    const { isStrict } = this.reading;
+    const result = parseLine(this.#withF(line), { ...context, isTrial: !isStrict });
+    if (!isSyntaxError(result) || isStrict) return result;
     const plain = plainLine(line, this.reading);
-    if (plain) return parseLine(this.#withF(plain), { ...context, isPlain: true });
+    if (plain) {
+      const retried = parseLine(this.#withF(plain), { ...context, isPlain: true });
+      return isSyntaxError(retried) ? (tooMuchMarkup(plain) ?? retried) : retried;
+    }
     // After the first execution, a table row of words is not a header and may represent a link.
-    return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : [];
+    return count > 0 && /^\s*\|.*\p{L}/u.test(line.text)
+      ? parseLine(this.#withF(line), context)
+      : [];
   }
 
   /** If the model line calls the number of failures t, then so does the text. */
@@ -183,4 +175,19 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   end(end: Position): Result | Invalid {
     return this.#bodyAt(end.line).end(end);
   }
+}
+
+function isSyntaxError(line: Iterable<ParsedTerm> | Unreadable): boolean {
+  return 'kind' in line && line.diagnostic.code === 'format.syntax';
+}
+
+function tooMuchMarkup(plain: TextLine): Unreadable | undefined {
+  const offset = unreadMarkupIn(plain.text);
+  if (offset === undefined) return undefined;
+  return invalid(
+    'format.syntax',
+    typedPosition(plain, offset),
+    `a step with markup can have at most ${grouped(MAX_MARKUP_LENGTH)} characters on one line`,
+    'break the line before a failure, or write this step in plain notation',
+  );
 }

@@ -26,6 +26,20 @@ export class EditedText {
     readonly spanOf: (offset: number) => TextSpan = (from) => ({ from, to: from + 1 }),
   ) {}
 
+  /** Puts parts of one original text together again. */
+  static concat(parts: readonly EditedText[]): EditedText {
+    const starts = [0];
+    for (const { text } of parts) starts.push(starts.at(-1)! + text.length);
+    return new EditedText(parts.map((part) => part.text).join(''), (offset) => {
+      const index = bisect(1, parts.length, (i) => starts[i]! > offset) - 1;
+      return parts[index]!.spanOf(offset - starts[index]!);
+    });
+  }
+
+  slice({ from, to }: TextSpan): EditedText {
+    return new EditedText(this.text.slice(from, to), (offset) => this.spanOf(from + offset));
+  }
+
   /** Replaces every match of a global pattern. `write` gets the match and its original offset. */
   replace(pattern: RegExp, write: (match: RegExpExecArray, offset: number) => string): EditedText {
     // `matchAll` copies the pattern, which costs more than this search. Most lines have no match.

@@ -168,7 +168,7 @@ export function normalizeModelLine(text: string): string {
   return text
     .toLowerCase()
     .replaceAll(/[,;]/g, ' ')
-    .replaceAll(/(\s{0,9})=(\s{0,9})([^\s=]+)/g, '=$3$1$2');
+    .replaceAll(/(?<!\s)(\s*)=(\s*)([^\s=]+)/g, '=$3$1$2');
 }
 
 function readField(word: string, at: Position, grammar: ModelGrammar): Field | Invalid {

@@ -140,6 +140,8 @@ export interface TextLine {
   readonly comment?: string | undefined;
   /** The number of further lines of the file that were joined with this one. */
   readonly wraps?: number | undefined;
+  /** Whether the line ended with a sign, which has moved to the start of the next line. */
+  readonly isContinued?: boolean;
   /** If `text` is not what the file has, where the character at an offset comes from. */
   readonly typedAt?: ((offset: number) => TypedSpan) | undefined;
 }

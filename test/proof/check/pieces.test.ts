@@ -14,7 +14,6 @@ const LINKS = [0, 1, 2, 3].flatMap((i) => [
 const PIECES = ['n=4 f=1', ...LINKS.map((it) => it.join(' ~ '))].join('\n');
 const HALVES = 'n=3 f=1\nα^2 ~ β_1^1 ~ β_2^1\nα^1 ~ α_1^1 ~ α_2^1\nα_2^1 ~ β_2^1';
 const PROOF = 'proof from 0000 to 1111';
-const UNJOINED = /^rejected format\.syntax/;
 
 const pieces = fc
   .tuple(
@@ -44,10 +43,8 @@ test.each(['0000 ~ 1111', '0000 = 1111', '0101', 'so it holds'])(
   },
 );
 
-test('pieces may take 1,000 lines, but no more', async () => {
-  const text = `${PIECES}\n${'# comment\n'.repeat(1000 - 29)}`;
-  expect(await outcomeOf(text)).toBe(PROOF);
-  expect(await outcomeOf(`${text}#`)).toMatch(UNJOINED);
+test('pieces may take any number of lines', async () => {
+  expect(await outcomeOf(`${PIECES}\n${'# comment\n'.repeat(1000)}`)).toBe(PROOF);
 });
 
 test('pieces that prove no bound are accepted only between two required ends', async () => {
