@@ -16,16 +16,6 @@ describe('check', () => {
     expect(JSON.parse(stdout).chance).toEqual({ failsOneIn: 16 });
   });
 
-  test('suggests reversing a chain that leads from all-1 to all-0', async () => {
-    const { stdout } = await sameview('check -', {
-      stdin: 'sameview/chain 1\nn=2 f=0 rounds=0\n11\n~ 01\n~ 00\n',
-    });
-    expect(stdout).toBe(
-      'accepted: 2 links, but not the lower bound (a valid chain from 11 to 00)\n' +
-        'Reverse the chain to prove the lower bound: it must start where all inputs are 0.\n',
-    );
-  });
-
   test.each([
     ['~p2', /^ +000 p0@1:p1,p2 +000 p0@1:p1$/m],
     ['~p0', /first +000 p0@1:p1,p2\n +second +000 p0@1:p1\n/],

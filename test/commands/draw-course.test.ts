@@ -78,10 +78,14 @@ test.each(['', '--levels'])(
   async (option) => {
     const { stdout, stderr } = await sameview(`draw '11 ~ 10 ~ 00' -n 2 -f 0 ${option}`);
     expect(stdout).toContain('contradiction');
-    expect(stderr).toContain('reaches a contradiction');
-    expect(stdout + stderr).not.toContain('unfinished');
+    expect(stdout + stderr).not.toMatch(/unfinished|reaches a contradiction, but/);
   },
 );
+
+test('a chain that goes on after its contradiction is not called unfinished', async () => {
+  const { stderr } = await sameview(`draw '11 ~ 10 ~ 00 ~ 01' -n 2 -f 0`);
+  expect(stderr).toContain('reaches a contradiction');
+});
 
 test('a crash that loses a message is not said to happen after sending', async () => {
   expect(await drawn("'101 p2@1 ~ 101 p1@1:p0' -n 3 -f 1 --width 300")).toMatch(/p1 crashes;/);

@@ -9,7 +9,8 @@ import { faultyIn } from '../../model/failures/omissions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { textReader } from '../../proof/read/plain-chain.js';
 import type { ChainHeader, StepConsumer } from '../../proof/read/step.js';
-import { claimOf, suppliedModel } from '../../proof/requirements/requirements.js';
+import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
+import { suppliedModel } from '../../proof/requirements/requirements.js';
 import type { Step } from '../../similarity/chain/chain.js';
 import { bytesOf } from '../../support/input/bytes.js';
 import type { Position } from '../../support/input/diagnostic.js';
@@ -65,7 +66,7 @@ export function openEndOf({ model, steps, hasStatements }: Draft): DraftStep | u
   const start = steps[0];
   const end = steps.at(-1);
   if (hasStatements || !start || !end) return undefined;
-  return claimOf(model, start.execution, end.execution) === 'bound' ? undefined : end;
+  return areOppositeEnds(model, start.execution, end.execution) ? undefined : end;
 }
 
 /** The execution after a tap, or the reason why the model does not allow it. */

@@ -3,7 +3,7 @@ import { Checker } from '../../kernel/chain/checker.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatNumbered } from '../../model/notation/notation.js';
-import { claimOf } from '../../proof/requirements/requirements.js';
+import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
 import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { input } from '../lesson/move.js';
@@ -19,7 +19,7 @@ export function promptFor(
 ): { readonly words: string; readonly isMarked?: true } {
   const { model, first, steps } = draft;
   const { execution, witness, isGap } = step;
-  const isGoal = claimOf(model, steps[0]!.execution, execution) === 'bound';
+  const isGoal = areOppositeEnds(model, steps[0]!.execution, execution);
   const next = isGoal ? goalText(decisionAt(draft, step)) : TAP;
   if (before === undefined || isGap) return { words: next };
   const holds = (p?: number): boolean => isLink(model, before, execution, p);

@@ -15,6 +15,8 @@ export interface ChainCheckOptions extends ChainRequest {
   readonly gaps: 'reject' | 'decide' | 'check';
   /** Whether to read even a plain chain as separate statements. */
   readonly asStatements?: boolean | undefined;
+  /** Whether a proof must start at α^0, for a caller that tries each direction itself. */
+  readonly isForwardsOnly?: boolean | undefined;
   /** Chooses the steps to keep, for a figure, a page or an expansion. */
   readonly keep?: ((model: Model, definitions: Definitions) => StepKeeper) | undefined;
   /** The part of the usual limit on filled links that the caller has time for. */

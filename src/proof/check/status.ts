@@ -4,7 +4,7 @@ import type { DecidedGap, Gap } from '../../similarity/connect/fill-gaps.js';
 import { isIncomplete } from '../../support/input/code-kinds.js';
 import { diagnosticOf, namingInstance } from '../../support/input/diagnostic.js';
 import { faultyChain } from '../faults/faults.js';
-import { claimOf } from '../requirements/requirements.js';
+import { provesBound } from '../requirements/backwards-proof.js';
 import type { ChainContents, CheckedChain, CheckedSource } from './checked-chain.js';
 import { type ChainCheckOptions, run } from './options.js';
 import type { ReadChain } from './read-and-check.js';
@@ -70,8 +70,7 @@ export async function statusOf(
   if (gaps.length > 0) {
     return sketchStatus(verdict, contents, options);
   }
-  const provesBound = claimOf(verdict.model, verdict.start, verdict.end) === 'bound';
-  const status = provesBound ? 'proof' : 'unfinished';
+  const status = provesBound(verdict) ? 'proof' : 'unfinished';
   return { ...contents, status, model: verdict.model, verdict, source };
 }
 

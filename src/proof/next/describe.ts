@@ -6,9 +6,6 @@ import type { NextStep, ProofGoal } from './next-step.js';
 const MAX_GOALS = 5;
 const MAX_INPUTS = 8;
 
-const REVERSED =
-  'A proof starts where all inputs are 0, so reverse this chain when it is finished.';
-
 /** Says where a chain stands and lists its innermost goals, as a few lines of plain text. */
 export function describeNextStep(next: NextStep): readonly string[] {
   const { execution, at, first, inputsLeft, goals } = next;
@@ -26,12 +23,7 @@ export function describeNextStep(next: NextStep): readonly string[] {
   });
 
   const position = `${truncatedNotation(execution, names)} on line ${at.line}`;
-  return [
-    `Continue from ${position}. ${describeInputs(inputsLeft, names)}`,
-    ...(next.isReversed ? [REVERSED] : []),
-    heading,
-    ...tree,
-  ];
+  return [`Continue from ${position}. ${describeInputs(inputsLeft, names)}`, heading, ...tree];
 }
 
 function describeInputs(processes: readonly number[], names: Names): string {

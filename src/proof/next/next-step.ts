@@ -11,7 +11,7 @@ export interface NextStep {
   readonly first: number;
   /** The processes whose inputs have yet to change. */
   readonly inputsLeft: readonly number[];
-  /** Set if the chain starts with all inputs 1, and proves the bound only once it is reversed. */
+  /** Set if the chain starts with all inputs 1, and its model states no problem. */
   readonly isReversed?: true;
   /** The open goals. Each one serves the goal before it, and one link achieves the last. */
   readonly goals: readonly ProofGoal[];

@@ -21,6 +21,7 @@ import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { AcceptedLong, Merged } from '../../proof/check/shard/merge.js';
 import { formatShard, type Shard } from '../../proof/check/shard/shard.js';
 import { describeWrongEnd } from '../../proof/faults/explain-rejection.js';
+import { areOppositeEnds, provesBound } from '../../proof/requirements/backwards-proof.js';
 import { claimOf, provesBoundUnder } from '../../proof/requirements/requirements.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
@@ -63,7 +64,7 @@ export function conclusion(
   const merged =
     'results' in proven ? `, merged from ${count(proven.results, 'trusted result')}` : '';
   const ends = `from ${from} to ${to}${merged}`;
-  if (claimOf(model, start, end) === 'bound') {
+  if (provesBound(proven)) {
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
     return [`${subject} ${ends}.`, capitalize(impossibility(askedModel(proven)))];
   }
@@ -98,7 +99,7 @@ export function byzantineCorollary({ question }: Pick<ProvenChain, 'question'>):
 
 /** The argument for a verdict, one sentence per line. */
 export function reasoning(proven: ProvenChain): readonly string[] {
-  const { model, links, start, end } = proven;
+  const { model, links } = proven;
   if (BigInt(links) === 0n) return [];
   return [
     ...('cases' in proven
@@ -106,7 +107,7 @@ export function reasoning(proven: ProvenChain): readonly string[] {
       : []),
     `Each link has a witness: ${witnessText(model)}.`,
     `${sameDecisionText(askedModel(proven), 'So every')} at both ends.`,
-    ...(claimOf(model, start, end) === 'bound' && !model.problem
+    ...(provesBound(proven) && !model.problem
       ? ['But validity requires deciding 0 when all inputs are 0, and 1 when all inputs are 1.']
       : []),
     ...('results' in proven
@@ -168,10 +169,11 @@ export function whatIsMissing({ model, start, end, shard }: ChainEnds, first: nu
     return forcedValue(model, start) === undefined
       ? `The chain starts ${describeWrongEnd(model, start, first)}.`
       : `The chain ends ${describeWrongEnd(model, end, first)}.`;
-  if (isUnanimous(start, 1) && isUnanimous(end, 0))
-    return 'Reverse the chain to prove the lower bound: it must start where all inputs are 0.';
+  if (areOppositeEnds(model, start, end))
+    return 'These ends prove the bound, unless you pass --claim similar, --from or --to.';
   const [zeros, ones] = ['0', '1'].map((digit) => (n <= 12 ? digit.repeat(n) : `all-${digit}`));
-  return `Both ends have the same decision; the bound needs a chain from ${zeros} to ${ones}.`;
+  const ends = isUnanimous(start, 1) ? `${ones} to ${zeros}` : `${zeros} to ${ones}`;
+  return `Both ends have the same decision; the bound needs a chain from ${ends}.`;
 }
 
 function noProofSentence(model: Model): string | undefined {

@@ -1,7 +1,7 @@
 import { briefExecution, formatExecution } from '../../model/notation/notation.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { Hints } from '../../proof/faults/explain-fault.js';
-import { claimOf } from '../../proof/requirements/requirements.js';
+import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
 import { length } from '../../similarity/chain/derivation.js';
 import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
 import { groupBy } from '../../support/collections/groups.js';
@@ -82,7 +82,7 @@ export function sketchConclusion(sketch: Sketch): readonly [result: string, ...m
   const { model, first, links, start, end } = sketch;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   const gaps = count(writtenGaps(sketch).length, 'gap');
-  const isBound = claimOf(model, start, end) === 'bound';
+  const isBound = areOppositeEnds(model, start, end);
   return [
     `every step holds, but sameview had to fill ${gaps}, so this is not a finished proof.`,
     `Written out, the sketch's ${groupedCount(links, 'link')} from ${from} to ${to} would ` +

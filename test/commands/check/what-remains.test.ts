@@ -56,12 +56,13 @@ describe('the open goals', () => {
     expect(stderr).toContain('note: --next');
   });
 
-  test('say that a chain from all 1 must be reversed, unless its problem is stated', async () => {
+  test('lead a chain from all 1 to all 0, and mark it as reversed in JSON', async () => {
     const stdin = 'n=3 f=1\n111\n';
-    expect((await sameview('check -', { stdin })).stdout).toContain('reverse this chain');
-    const { stdout } = await sameview('check - --problem consensus', { stdin });
+    const { stdout } = await sameview('check -', { stdin });
     expect(stdout).toContain('Open goals');
-    expect(stdout).not.toContain('reverse this chain');
+    expect(stdout).not.toContain('reverse');
+    const json = await sameview('check - --json', { stdin });
+    expect(JSON.parse(json.stdout).next.isReversed).toBe(true);
   });
 
   test('are left out for a chain in quotes', async () => {

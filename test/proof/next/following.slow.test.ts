@@ -26,7 +26,7 @@ law([fc.constantFrom(...MODELS), fc.constantFrom(0, 1), attempts], { numRuns: dr
   'the planned links complete any valid beginning to a proof',
   async (model, input, changes) => {
     const chain = completed(model, beginning(model, input, changes));
-    await expectVerified(textOf(model, chain), input);
+    await expectVerified(textOf(model, chain));
   },
 );
 
@@ -41,7 +41,7 @@ law([fc.constantFrom(...SMALL), fc.constantFrom(0, 1), attempts], { numRuns: dra
       }
       text = editedLines(text.split('\n'), next.fix.edits).join('\n');
     }
-    await expectVerified(text, input);
+    await expectVerified(text);
   },
 );
 
@@ -138,9 +138,7 @@ function textOf({ n, f }: Model, chain: readonly Execution[]): string {
   return `n=${n} f=${f}\n${chain.map((execution) => formatExecution(execution)).join('\n~ ')}\n`;
 }
 
-/** A chain may start with all inputs 1 only if its problem is stated. */
-async function expectVerified(stdin: string, input = 0): Promise<void> {
-  const command = input === 0 ? 'verify -' : 'verify - --problem consensus';
-  const { exit, stdout } = await sameview(command, { stdin });
+async function expectVerified(stdin: string): Promise<void> {
+  const { exit, stdout } = await sameview('verify -', { stdin });
   expect(exit, stdout).toBe(0);
 }

@@ -196,7 +196,7 @@ test.each([
 });
 
 test.each([
-  ['n=3 f=1\n111 ≈ 000', 'Reverse the chain'],
+  ['n=3 f=1\n111 ≈ 000', 'would prove the lower bound'],
   ['n=3 f=1\n000 ≈ 111 p0@1', 'but not under weak validity'],
 ])('the sketch %j gets the advice on its ends that a full chain gets', async (text, advice) => {
   expect((await check(['-'], text)).stdout).toContain(advice);

@@ -7,6 +7,7 @@ import { notProvable } from '../../../similarity/generate/provable.js';
 import type { Code } from '../../../support/input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import { explainClaimFault } from '../../faults/explain-rejection.js';
+import { areOppositeEnds, mayProveBackwards } from '../../requirements/backwards-proof.js';
 import { claimOf } from '../../requirements/requirements.js';
 import { type FiledShard, findInconsistentShard } from './inconsistent-shard.js';
 import {
@@ -160,7 +161,9 @@ function finalVerdict(
 ): MergeResult {
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];
-  const proven = claimOf(model, start, end);
+  const provesBackwards =
+    mayProveBackwards(model, start, { claim }) && areOppositeEnds(model, start, end);
+  const proven = provesBackwards ? 'bound' : claimOf(model, start, end);
   if (claim === 'bound' && proven !== 'bound')
     return isUnanimous(start, 0)
       ? rejectedAt(sorted.at(-1)!, 'end', 'claim.end', explainClaimFault('claim.end', end, model))

@@ -64,7 +64,13 @@ async function checkAnswer(
   requirements: ChainRequirements,
   all: boolean,
 ): Promise<JudgedAnswer> {
-  const options = { requirements, all, gaps: 'reject', problemFrom: 'requirements' } as const;
+  const options = {
+    requirements,
+    all,
+    gaps: 'reject',
+    problemFrom: 'requirements',
+    isForwardsOnly: true,
+  } as const;
   const check = async (processes?: number): Promise<JudgedAnswer> => {
     const checked = await checkChain(await openInput([bytes], reading), { ...options, processes });
     if (checked.status === 'sketch') throw new Error('a gap was not rejected');

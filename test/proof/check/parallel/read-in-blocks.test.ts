@@ -22,6 +22,8 @@ const generated = async (options: string) => (await sameview(`generate ${options
 const TEXT = await generated('-n 4 -f 2');
 const FILES = [
   TEXT,
+  // The same chain from all 1 to all 0.
+  TEXT.replace(/\b[01]{4}\b/g, (inputs) => inputs.replace(/./g, (it) => `${1 - Number(it)}`)),
   TEXT.replaceAll('\n', '\r\n'),
   TEXT.replace(/p(\d)/g, (_, p) => `p${Number(p) + 1}`).replace('rounds=2', 'rounds=2 first=1'),
   await generated('-n 4 -f 2 --from 9 --count 99'),

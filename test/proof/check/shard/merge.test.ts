@@ -47,6 +47,20 @@ law([cuts, fc.infiniteStream(fc.nat())], { numRuns: draws(100) })(
   },
 );
 
+test('shards from all 1 to all 0 prove the bound, unless only similarity is claimed', async () => {
+  const mirrored = (execution: unknown): string =>
+    `${execution}`.replace(/^\d+/, (inputs) => inputs.replace(/./g, (it) => `${1 - Number(it)}`));
+  const texts = resultsOf({ n: 3, f: 1, rounds: 1 }, 3, false).map((result) => {
+    const { start, end } = fieldsOf(result);
+    return forged(result, { start: mirrored(start), end: mirrored(end) });
+  });
+  const shards = await filed(texts);
+
+  expect(merge(shards)).toMatchObject({ kind: 'accepted', claim: 'bound' });
+  expect(merge(shards, 'bound')).toMatchObject({ kind: 'accepted', claim: 'bound' });
+  expect(merge(shards, 'similar')).toMatchObject({ kind: 'accepted', claim: 'similar' });
+});
+
 /** Changes to one result, which then gets the right digest. */
 const CHANGES: Record<string, (fields: Fields, result: ShardResult) => Fields> = {
   'its ends swapped': ({ start, end }) => ({ start: end, end: start }),
