@@ -1,3 +1,4 @@
+import { withoutTextbookName } from '../../similarity/chain/generated-comment.js';
 import { type ChainHeading, fullName } from '../../similarity/chain/heading.js';
 import type { StepConsumer } from './step.js';
 import type { StepText } from './step-text.js';
@@ -15,9 +16,10 @@ export class LabelReader {
   constructor(readonly consumer: Pick<StepConsumer, 'labels'>) {}
 
   /** Takes the text after `#`, on its own line or after an execution, and returns its label. */
-  read(comment: string | undefined): string | undefined {
+  read(written: string | undefined): string | undefined {
     const { labels } = this.consumer;
-    if (comment === undefined || labels === 'none') return undefined;
+    if (written === undefined || labels === 'none') return undefined;
+    const comment = withoutTextbookName(written);
     const level = (comment.search(/[^ ]|$/) - 1) / OUTLINE_INDENT;
     let parent = this.#last;
     while (parent && parent.depth !== level - 1) parent = parent.parent;

@@ -3,6 +3,7 @@ import { isWithin, MAX_PROCESSES, type Model } from '../../kernel/model/model.js
 import { OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { compareOmissions, formatCrash, formatOmission } from '../../model/notation/notation.js';
 import { modelText } from '../../model/variant.js';
+import { withTextbookName } from '../../similarity/chain/generated-comment.js';
 import { type ChainHeading, heading } from '../../similarity/chain/heading.js';
 import { OUTLINE_INDENT } from '../read/labels.js';
 import { literal } from '../read/literals.js';
@@ -52,7 +53,7 @@ export class TextWriter extends ByteWriter {
 
   /**
    * Each lemma that begins here gets a comment line, and the step's own title is written next to
-   * the execution. `OutlineReader` puts the name together again.
+   * the execution, with its textbook name if it has one. `LabelReader` puts the name together again.
    */
   outlined(
     execution: Execution,
@@ -66,7 +67,7 @@ export class TextWriter extends ByteWriter {
     if (step === undefined) this.char('\n');
     else {
       this.spaces(Math.max(0, COMMENT_COLUMN - (this.length - start)) + 1);
-      this.#comment(step);
+      this.#comment(step, withTextbookName(step.title, execution));
     }
   }
 
@@ -89,10 +90,10 @@ export class TextWriter extends ByteWriter {
     else this.#comment(lemma);
   }
 
-  #comment(it: ChainHeading): void {
+  #comment(it: ChainHeading, text = it.title): void {
     this.char('#');
     this.spaces(1 + OUTLINE_INDENT * it.depth);
-    this.#title(it.title);
+    this.#title(text);
     this.#headings[it.depth] = it;
     this.#depth = it.depth;
   }

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
+import { textbookNameOf } from '../../../src/model/notation/textbook-name.js';
 import { readExcerpt } from '../../../src/proof/check/read-excerpt.js';
 import { TextWriter } from '../../../src/proof/write/text-writer.js';
 import type { Chain } from '../../../src/similarity/chain/chain.js';
@@ -13,6 +14,7 @@ import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anyVariant, randomWalks } from '../../arbitraries.js';
 import { draws, law, slowLaw } from '../../law.js';
+import { x } from '../../notation.js';
 import { inOrder, written } from '../read/reading.js';
 
 function linesOf(executions: readonly Execution[]): string[] {
@@ -61,6 +63,27 @@ n=4 f=2 rounds=2
 #       restore p3 from round 2
 ~p2 0000 p0@1-p3 p3@2:p1 #         restore p3→p1 in round 2
 `);
+});
+
+law([fc.constantFrom('textbook', 'short'), fc.constantFrom(0, 1), fc.constantFrom(2, 3)], {
+  numRuns: draws(24),
+})('the comments name each α_j^i and β_j^i, but not as a label', async (strategy, first, f) => {
+  const options = `-n ${f + 2} -f ${f} --strategy ${strategy} --first ${first} --count 60`;
+  const { stdout } = await sameview(`generate ${options}`);
+
+  for (const [, notation = '', comment] of stdout.matchAll(/^~p\d (.*?) +#(.*)$/gm)) {
+    const fromZero = notation.replace(/p(\d)/g, (_, p) => `p${Number(p) - first}`);
+    const name = comment?.match(/[αβ](?:_\d)?\^[\dn]/)?.[0].replace('n', `${f + 2}`);
+    expect(name).toBe(textbookNameOf(x(fromZero)));
+  }
+
+  const figure = (stdin: string) => sameview('draw - --strip 0..20 --json', { stdin });
+  expect(await figure(stdout)).toEqual(await figure(stdout.replace(/ \(.*\)$/gm, '')));
+});
+
+test('an author’s comment that ends with a name remains a label', async () => {
+  const stdin = 'n=3 f=1\n000\n~p1 000 p0@1-p2 # mine (α_1^0)\n';
+  expect((await sameview('draw - --at 1', { stdin })).stdout).toContain('mine (α_1^0)');
 });
 
 const CHAINS: readonly (readonly [string, Chain])[] = [
