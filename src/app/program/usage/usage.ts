@@ -12,6 +12,7 @@ import {
 import { isExecution } from '../../../model/notation/parse.js';
 import { closest } from '../../../support/text/closest.js';
 import { shellWord } from '../../../support/text/shell.js';
+import { withCaretHint } from './lost-caret.js';
 import { withUnusedOutputs } from './overwrite.js';
 import { siblingHint, withOwnSelection } from './siblings.js';
 import { didYouMean, type UsageContext } from './suggestion.js';
@@ -38,6 +39,7 @@ export async function explainFailure(
   const other = await otherFileError(command, code, context);
   const guess =
     other ??
+    withCaretHint(error, context) ??
     (await modelAsArguments(command, context)) ??
     (await endsAsOptions(command, context)) ??
     (await withStarterHint(error, context)) ??
