@@ -9,7 +9,7 @@ const step = library.stepAt(chain, 1n);
 
 /** Evaluates an expression as a JavaScript program would, which no compiler has checked. */
 async function evaluate(expression: string): Promise<unknown> {
-  const scope = { ...library, chain, step };
+  const scope = { ...library, library, chain, step };
   const run = new Function(...Object.keys(scope), `return (async () => ${expression})()`);
   return run(...Object.values(scope));
 }
@@ -21,7 +21,9 @@ test.each(Object.entries(RIGHT_CALLS))('the call that %s suggests works', async 
 });
 
 test.each(NAMES)('%s(3, 1) names the right call', async (name) => {
-  await expect(evaluate(`${name}(3, 1)`)).rejects.toThrow(new RegExp(`^${name} takes .*; try `));
+  await expect(evaluate(`library.${name}(3, 1)`)).rejects.toThrow(
+    new RegExp(`^${name} takes .*; try `),
+  );
 });
 
 test.each([
@@ -34,6 +36,11 @@ test.each([
   ['countLinks(chain)', 'countLinks(chain.derivation)'],
   ['stepAt(chain, 1)', 'stepAt(chain, 1n)'],
   ['formatExecution(step)', 'step.execution'],
+  ['explore({ n: 3, f: 1 })', 'draw(generate({ n: 3, f: 1 }))'],
+  ["compare('000', '100')", 'similar('],
+  ['library.step(chain, 1)', 'stepAt(chain, 1n)'],
+  ['simulate({ n: 3, f: 1 })', 'view('],
+  ['replay(chain)', 'check(chain)'],
 ])('%s suggests %s', async (guess, suggestion) => {
   await expect(evaluate(guess)).rejects.toThrow(suggestion);
 });

@@ -11,6 +11,7 @@ import * as proofs from '../../../proof/lemmas/format/read.js';
 import type { ProofResult } from '../../../proof/lemmas/format/result.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
 import type { TextSource } from '../../../support/input/input.js';
+import { assertCall } from '../../../support/input/wrong-call.js';
 import { repeat, runToEnd, type Work } from '../../../support/work.js';
 import type { Algorithm } from '../../../topics/algorithms/algorithm/algorithm.js';
 import type { Limits } from '../../../topics/algorithms/algorithm/limits.js';
@@ -209,6 +210,7 @@ export type {
 
 /** @deprecated Moved to sameview/replication, as a generator; `places` are `localStates`. */
 export async function explore(instance: Instance, options: LegacyExploreOptions) {
+  assertCall('explore', instance?.cluster);
   const exploration = await runWithPauses(exploring.explore(instance, options), options.pause);
   return { ...exploration, places: exploration.localStates };
 }
@@ -221,8 +223,10 @@ export const stableLeader = (instance: Instance, options: LegacyExploreOptions) 
 export const duel = (...args: Parameters<typeof duels.duel>) => runToEnd(duels.duel(...args));
 
 /** @deprecated Moved to sameview/recovery, as a generator. */
-export const compare = (options: comparing.ComparisonOptions, pause?: () => Promise<void>) =>
-  runWithPauses(comparing.compare(options), pause);
+export async function compare(options: comparing.ComparisonOptions, pause?: () => Promise<void>) {
+  assertCall('compare', options?.policies);
+  return runWithPauses(comparing.compare(options), pause);
+}
 
 /** @deprecated Use ContestOptions from sameview/replication. */
 export type BackoffOptions = Omit<contests.ContestOptions, 'backOff'> & {
@@ -238,8 +242,10 @@ function withHappened<T extends { readonly events: unknown }>(it: T) {
 }
 
 /** @deprecated Moved to sameview/replication, where `happened` is `events`. */
-export const step = (...args: Parameters<typeof stepping.step>) =>
-  withHappened(stepping.step(...args));
+export function step(...args: Parameters<typeof stepping.step>) {
+  assertCall('step', Array.isArray(args[1]));
+  return withHappened(stepping.step(...args));
+}
 
 /** @deprecated Moved to sameview/replication, where `happened` is `events`. */
 export const randomSchedule = (schedule: schedules.Schedule) =>
