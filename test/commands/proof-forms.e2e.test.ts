@@ -24,7 +24,7 @@ const SIZE = ['-n', '3', '-f', '1'];
 const COMMANDS = { check: 1, expand: 1, draw: 0, 'draw --levels': 2, 'explore -o -': 0 };
 
 const piped = (stdin: string): World => ({ stdin, peekStdin: () => 'pipe' });
-const redirected = (stdin: string): World => ({ stdin, peekStdin: () => Buffer.from(stdin) });
+const redirected = (stdin: string): World => ({ stdin, peekStdin: () => [Buffer.from(stdin)] });
 
 async function outcome(command: string, words: readonly string[], world?: World) {
   const { exit, stdout, stderr } = await sameview([...command.split(' '), ...words], world);

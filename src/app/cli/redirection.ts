@@ -2,18 +2,26 @@ import { fstatSync, readFileSync, readSync, type Stats, statfsSync } from 'node:
 
 /* What the shell has connected to the standard streams. */
 
-/** Enough for a header below a long comment. */
-const PEEKED_BYTES = 1 << 16;
-
 /** Implements `System.peekStdin`. Programs that start sameview connect a socket, and not a pipe. */
-export function peekStdin(): Uint8Array | 'pipe' | undefined {
+export function peekStdin(): Iterable<Uint8Array> | 'pipe' | undefined {
   return ifAvailable(() => {
     const status = fstatSync(0);
     if (!status.isFile()) return isPipe(status, process.platform) ? 'pipe' : undefined;
-    const start = new Uint8Array(PEEKED_BYTES);
-    // Reading at an explicit position leaves the shell's own position in the file unchanged.
-    return start.subarray(0, readSync(0, start, 0, start.length, inputPosition()));
+    const start = inputPosition();
+    return start < status.size ? inputFrom(start) : undefined;
   });
+}
+
+const CHUNK_BYTES = 1 << 16;
+
+/** Reading at explicit positions leaves the shell's own position in the file unchanged. */
+function* inputFrom(start: number): Generator<Uint8Array> {
+  for (let position = start; ; position += CHUNK_BYTES) {
+    const chunk = new Uint8Array(CHUNK_BYTES);
+    const length = ifAvailable(() => readSync(0, chunk, 0, CHUNK_BYTES, position)) ?? 0;
+    yield chunk.subarray(0, length);
+    if (length < CHUNK_BYTES) return;
+  }
 }
 
 /** Node cannot recognise a pipe on Windows, but a console and NUL are character devices there. */

@@ -48,6 +48,11 @@ export class Input implements AsyncIterable<Uint8Array> {
     }
   }
 
+  /** The same input, for a caller that has found out more about its format. @internal */
+  withFormat(format: Recognized | undefined): Input {
+    return new Input(format, this.isJson, this.fault, this.head, this.rest, this.reading);
+  }
+
   /** Stops reading and releases the source. */
   async close(): Promise<void> {
     await this.rest.return(undefined);
@@ -55,13 +60,26 @@ export class Input implements AsyncIterable<Uint8Array> {
 }
 
 /** Reads just enough of a source to detect its format. An open `Input` is returned unchanged. */
-export async function openInput(chunks: TextSource, reading = new Reading()): Promise<Input> {
+export function openInput(chunks: TextSource, reading = new Reading()): Promise<Input> {
+  return openWith(recognize, chunks, reading);
+}
+
+/** Like `openInput`, but only tells JSON from text, which is much faster. @internal */
+export function openWithoutFormat(chunks: TextSource): Promise<Input> {
+  return openWith(() => undefined, chunks, new Reading());
+}
+
+async function openWith(
+  formatOf: typeof recognize,
+  chunks: TextSource,
+  reading: Reading,
+): Promise<Input> {
   if (chunks instanceof Input) return chunks;
   const rest = withoutFence(linesOf(chunks, reading), reading);
   const head = new GrowingBuffer();
   for (let wanted = 1; ; wanted = Math.min(2 * head.length, MAX_LINE_BYTES + 1)) {
     const isWhole = await fill(head, rest, wanted);
-    const input = detectInput(head.bytes, isWhole, rest, reading);
+    const input = detectInput(formatOf, head.bytes, isWhole, rest, reading);
     if (input) return input;
   }
 }
@@ -105,6 +123,7 @@ async function fill(
 
 /** Creates an input from its first bytes. Returns undefined if detection needs more bytes. */
 function detectInput(
+  formatOf: typeof recognize,
   start: Uint8Array,
   isWhole: boolean,
   rest: AsyncGenerator<Uint8Array>,
@@ -120,7 +139,7 @@ function detectInput(
     return start.length > MAX_LINE_BYTES ? refused(tooLong(START)) : undefined;
   // LaTeX may start with a brace too, as in `{\alpha}^0`.
   const isJson = head[first] === BRACE && head[first + 1] !== BACKSLASH;
-  const format = recognize(head, isJson, isWhole, reading.isStrict);
+  const format = formatOf(head, isJson, isWhole, reading.isStrict);
   return format === 'unclear'
     ? undefined
     : new Input(format, isJson, undefined, head, rest, reading);

@@ -6,7 +6,7 @@ import { slowTest } from '../../law.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
 const headerless = (text: string) => text.replace(/^sameview.*\n/, '');
-const redirected = (stdin: string): World => ({ stdin, peekStdin: () => Buffer.from(stdin) });
+const redirected = (stdin: string): World => ({ stdin, peekStdin: () => [Buffer.from(stdin)] });
 
 const CHAIN = await generated('-n 4 -f 1');
 const LEMMAS = await generated('-n 4 -f 1 --format proof');

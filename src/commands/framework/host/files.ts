@@ -79,9 +79,14 @@ export function unreadable(path: string, reason: string): CommandError {
 
 const NO_SUCH_FILE = 'no such file or folder';
 
+/** Whether an error comes from the operating system, and so is no bug. */
+export function isSystemError(error: unknown): error is Error & { readonly code: unknown } {
+  return error instanceof Error && 'code' in error;
+}
+
 /** Describes an operating system error. */
 export function reasonOf(error: unknown): string {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const code = isSystemError(error) ? String(error.code) : '';
   const reasons: Readonly<Record<string, string>> = {
     ENOENT: NO_SUCH_FILE,
     EACCES: 'permission denied',
