@@ -81,8 +81,9 @@ function reportedCause(
   reports: readonly CommandReport[],
 ): FailureCause | undefined {
   const directory = pathFrom(folder, scenario.directory ?? '.');
-  if (reports.some(({ failure }) => failure?.code === 'file.unreadable')) {
-    return missingFileCause(scenario.run, directory);
+  const unreadable = reports.find(({ failure }) => failure?.code === 'file.unreadable')?.failure;
+  if (unreadable) {
+    return missingFileCause(unreadable.message, scenario.run, directory);
   }
 
   const error = reports.find(({ cause }) => cause)?.cause;
@@ -99,13 +100,13 @@ function reportedCause(
 }
 
 /** Names the command's directory, because people write paths from where they are themselves. */
-function missingFileCause(run: string, directory: string): FailureCause {
+function missingFileCause(reason: string, run: string, directory: string): FailureCause {
   const misplaced = commandsOf(run)
     .flatMap((words) => words.slice(1))
     .find((word) => existsSync(word) && !existsSync(pathFrom(directory, word)));
   const corrected = misplaced && relative(directory, misplaced).replaceAll(sep, '/');
   return {
-    message: `the command ran in the directory ${directory}, so its paths start there`,
+    message: `${reason}; the command ran in the directory ${directory}, so its paths start there`,
     hint: misplaced && `write ${corrected} for ${misplaced}`,
   };
 }

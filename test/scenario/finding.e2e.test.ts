@@ -26,6 +26,7 @@ const spelling = fc.constantFrom(
   JSON.stringify(MINIMAL),
   JSON.stringify({ run: MINIMAL.run, expected: {} }),
   JSON.stringify({ ...MINIMAL, version: 1, format: DECLARED.format }, null, 2),
+  JSON.stringify({ title: 'long '.repeat(20_000), ...DECLARED }),
   JSON.stringify({ ...DECLARED, version: 2 }),
   JSON.stringify(DECLARED).slice(0, -10),
   `\uFEFF${JSON.stringify(DECLARED, null, 2).replaceAll('\n', '\r\n')}`,
