@@ -10,6 +10,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   explore: () => import('./explore.js'),
   fixes: () => import('./fixes.js'),
   goals: () => import('./goals.js'),
+  folder: () => import('./folder.js'),
   formats: () => import('./formats.js'),
   grade: () => import('./grade.js'),
   layouts: () => import('./layouts.js'),

@@ -1,12 +1,21 @@
 import { type Answer, combineAnswers, listedAnswers } from '../../report/answer.js';
 import { GENERATED } from '../../report/chain/check-answer.js';
 import type { Context } from '../framework/host/context.js';
-import { isFolder } from '../framework/host/files.js';
-import { performEach } from '../framework/host/perform.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
 import { type CheckedProofs, checkFound } from './checkers.js';
+import {
+  attemptEach,
+  commonError,
+  distinctErrors,
+  type InputError,
+  isInputError,
+  withErrors,
+} from './inputs/input-errors.js';
+import { listInputs, type ProofInputs } from './inputs/list-inputs.js';
+import { CHECK_INPUTS } from './inputs/policy.js';
+import { uncheckedAmong, withUnchecked } from './inputs/unchecked-files.js';
 import { type CheckOptions, type CheckRequest, requestOf } from './request.js';
 import type { Requirement } from './requirement.js';
 
@@ -21,46 +30,43 @@ export async function checkProofs(
   options: CheckOptions,
 ): Promise<CheckedProofs> {
   const request = requestOf(options);
-  const inputs = await listInputs(context, operands);
-
-  const answers = await checkInputs(context, inputs.paths, request);
-
-  return combinedAnswer(context, answers, inputs, request);
+  const inputs = await listInputs(context, operands, CHECK_INPUTS);
+  return checkInputs(context, inputs, request);
 }
 
-/** What the operands stand for. */
-interface CheckInputs {
-  /** The operands, with each folder replaced by the proofs in it. */
-  readonly paths: readonly string[];
-  readonly hasFolder: boolean;
-}
-
-/** @throws CommandError if a folder has no proofs */
-export async function listInputs(
+/**
+ * Checks each input, and combines the verdicts with the errors of those that have none.
+ * @throws CommandError if there is nothing to report but one error
+ */
+export async function checkInputs(
   context: Context,
-  operands: readonly string[],
-): Promise<CheckInputs> {
-  const lists: (readonly string[])[] = [];
-  let hasFolder = false;
-  for (const operand of operands) {
-    if (await isFolder(context.files, operand)) {
-      const { proofsIn } = await import('./folder.js');
-      lists.push(await proofsIn(context, operand));
-      hasFolder = true;
-    } else {
-      lists.push([operand]);
-    }
-  }
-  return { paths: lists.flat(), hasFolder };
-}
-
-async function checkInputs(
-  context: Context,
-  paths: readonly string[],
+  inputs: ProofInputs,
   request: CheckRequest,
-): Promise<readonly CheckedProofs[]> {
+): Promise<CheckedProofs> {
+  const attempts = await checkEach(context, inputs, request);
+  const answers = attempts.filter((attempt): attempt is CheckedProofs => !isInputError(attempt));
+  const errors = distinctErrors([...inputs.errors, ...attempts.filter(isInputError)]);
+  const unchecked = await uncheckedAmong(context, inputs);
+
+  const error = commonError(errors);
+  if (error && answers.length === 0 && unchecked.length === 0) {
+    throw error;
+  }
+  const combined = combinedAnswer(context, answers, inputs, request);
+  return withUnchecked(context, withErrors(combined, errors), unchecked);
+}
+
+async function checkEach(
+  context: Context,
+  { paths, errors, isGiven }: ProofInputs,
+  request: CheckRequest,
+): Promise<readonly (CheckedProofs | InputError)[]> {
   const { requirement, range } = request;
   if (requirement.isForMerge) {
+    // A saved result must be about all that the user has named.
+    if (errors.length > 0) {
+      return [];
+    }
     const { checkShard } = await import('./shard/check-shard.js');
     const answer = await checkShard(context, paths, request);
     return [{ ...answer, reports: [answer.data] }];
@@ -69,11 +75,12 @@ async function checkInputs(
     await context.note(`note: ${range.omission}\n`);
   }
 
-  const task = { doing: 'checked', unit: 'files' };
-  return performEach(context, task, paths.length > 0 ? paths : [undefined], async (path) => {
+  const check = async (path: string | undefined): Promise<CheckedProofs> => {
     const proof = await findProof(context, 'check', path, requirement, paths);
     return checkProof(context, proof, request);
-  });
+  };
+  const task = { doing: 'checked', unit: 'files' };
+  return isGiven ? attemptEach(context, task, paths, check) : [await check(undefined)];
 }
 
 /** Checks a proof for its one size, or for each size of a range. @throws CommandError */
@@ -93,14 +100,13 @@ export async function checkProof(
 function combinedAnswer(
   context: Context,
   answers: readonly CheckedProofs[],
-  { hasFolder }: CheckInputs,
+  { namesFiles }: ProofInputs,
   { range }: CheckRequest,
 ): CheckedProofs {
   const reports = answers.flatMap((answer) => answer.reports);
   const isGenerated = reports.some(({ file }) => file === GENERATED);
 
-  // The user has not named the files in a folder, so even a single verdict must name its file.
-  const combined: Answer = hasFolder ? listedAnswers(answers) : combineAnswers(answers);
+  const combined: Answer = namesFiles ? listedAnswers(answers) : combineAnswers(answers);
   const answer = isGenerated ? withUnreadInputNote(combined, context) : combined;
   const verified = reports.every((report) => report.verified);
   return { ...answer, data: { ...answer.data, verified }, reports, omission: range?.omission };

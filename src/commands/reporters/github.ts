@@ -7,11 +7,13 @@ import { visibleLines } from '../../support/text/escape.js';
 const MAX_ANNOTATIONS = 10;
 
 /** The findings as GitHub Actions workflow commands, which annotate the source lines. */
-export function github({ findings, warnings = [], notices = [] }: Report): string {
+export function github({ findings, warnings = [], notices = [], remark }: Report): string {
   const errors = findings.filter((it) => 'diagnostic' in it);
   // What was skipped comes first, so that GitHub does not drop it in favour of the successes.
-  const allNotices = [...notices, ...findings.filter((it) => 'conclusion' in it)];
+  const remarks = remark === undefined ? [] : [{ message: remark }];
+  const allNotices = [...remarks, ...notices, ...findings.filter((it) => 'conclusion' in it)];
   const lines = [
+    ...remarks.map(({ message }) => `::notice::${escapeMessage(message)}`),
     ...notices.map(
       (it) => problem('notice', it.source, it) + overflowNote(it, allNotices, 'notices'),
     ),

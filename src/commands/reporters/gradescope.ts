@@ -9,10 +9,12 @@ import { jsonDocument } from '../../support/text/json.js';
  * without points of its own is worth one. The format is specified at
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
-export function gradescope({ findings, total, warnings = [], notices = [] }: Report): string {
+export function gradescope(report: Report): string {
+  const { findings, total, warnings = [], notices = [], remark } = report;
   // A notice is no test, because that would count towards the score.
   const skipped = notices.map((notice) => `${renderDiagnostic(notice, notice.source, PLAIN)}\n`);
-  const output = warningsText(warnings, PLAIN) + skipped.join('') || undefined;
+  const note = remark === undefined ? '' : `${remark}\n`;
+  const output = warningsText(warnings, PLAIN) + skipped.join('') + note || undefined;
   return jsonDocument({ score: total, output, tests: findings.map(testOf) });
 }
 

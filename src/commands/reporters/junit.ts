@@ -7,7 +7,7 @@ import { fixLines } from '../../support/input/fix.js';
 import { escapeXml } from '../../support/text/escape.js';
 
 /** The findings as a JUnit test suite, with one test case each. A notice is a skipped test. */
-export function junit({ command, findings, warnings = [], notices = [] }: Report): string {
+export function junit({ command, findings, warnings = [], notices = [], remark }: Report): string {
   const failures = findings.filter((it) => 'diagnostic' in it).length;
   const tests = [
     ...findings,
@@ -19,7 +19,8 @@ export function junit({ command, findings, warnings = [], notices = [] }: Report
   // Most viewers show only the output of a test case, so a warning goes there if it has one.
   const passed = new Set(findings.filter((it) => 'conclusion' in it).map((it) => it.source));
   const bySource = groupBy(warnings, (it) => (passed.has(it.source) ? it.source : undefined));
-  const others = bySource.get(undefined);
+  const others = bySource.get(undefined) ?? [];
+  const remarks = remark === undefined ? [] : [remark];
   const results = [
     ...findings.map((finding) => resultOf(finding, bySource.get(finding.source))),
     ...notices.map(skippedResult),
@@ -29,7 +30,7 @@ export function junit({ command, findings, warnings = [], notices = [] }: Report
     `<testsuites name="sameview" ${counts}>`,
     `  <testsuite name="${command}" ${counts}>`,
     ...results.flatMap((result, i) => testCase(command, names[i]!, result)),
-    ...(others ? [`    ${outputOf([], others)}`] : []),
+    ...(remarks.length + others.length > 0 ? [`    ${outputOf(remarks, others)}`] : []),
     '  </testsuite>',
     '</testsuites>',
     '',

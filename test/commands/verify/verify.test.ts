@@ -163,7 +163,7 @@ test('in a folder, a proof is found by its extension or its header', async () =>
   const found = files.map(({ file }: { file: string }) => relative(folder, file));
   expect(found).toEqual(Object.keys(proofs).map((path) => join(path)));
   expect(failed).toBe(5);
-  expect(stderr).toMatch(/README\.md quotes a proof/);
+  expect(stderr).toMatch(/README\.md \(quotes a proof/);
 });
 
 test('each path must hold a proof, and the others are still reported', async () => {

@@ -1,9 +1,9 @@
 import { symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { sameview } from '../../app/cli/sameview.js';
-import { emptyFolder, writerIn } from '../../folder.js';
-import { posixTest } from '../../law.js';
+import { sameview } from '../../../app/cli/sameview.js';
+import { emptyFolder, writerIn } from '../../../folder.js';
+import { posixTest } from '../../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);

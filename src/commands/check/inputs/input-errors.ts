@@ -1,0 +1,92 @@
+import { type Answer, listedAnswers } from '../../../report/answer.js';
+import { renderDiagnostic } from '../../../report/diagnostic.js';
+import type { TaskDescription } from '../../../support/work.js';
+import { CommandError } from '../../framework/command-error.js';
+import type { Context } from '../../framework/host/context.js';
+import { performEach } from '../../framework/host/perform.js';
+import { sourceName } from '../../framework/input/input.js';
+import { failedAnswer } from '../../framework/output/failed-answer.js';
+
+/** Why a file or folder has no verdict. */
+export interface InputError {
+  readonly source: string;
+  readonly error: CommandError;
+}
+
+/** Processes each path in turn. An error, such as a missing file, does not stop the others. */
+export function attemptEach<Result>(
+  context: Context,
+  task: Omit<TaskDescription, 'total'>,
+  paths: readonly string[],
+  resultOf: (path: string) => Promise<Result>,
+): Promise<readonly (Result | InputError)[]> {
+  return performEach(context, task, paths, async (path): Promise<Result | InputError> => {
+    try {
+      return await resultOf(path);
+    } catch (error) {
+      if (!(error instanceof CommandError)) {
+        throw error;
+      }
+      if (error.source && error.text) {
+        context.addSource(error.source, error.text);
+      }
+      return { source: sourceName(path), error };
+    }
+  });
+}
+
+export function isInputError(attempt: unknown): attempt is InputError {
+  return Object(attempt).error instanceof CommandError;
+}
+
+/** Leaves out repeated errors. `--fix` meets an error twice, because it checks each file twice. */
+export function distinctErrors(errors: readonly InputError[]): readonly InputError[] {
+  const keyOf = ({ source, error }: InputError): string => `${source}\n${error.message}`;
+  return [...new Map(errors.map((error) => [keyOf(error), error])).values()];
+}
+
+/** Returns the error that all inputs share, such as a wrong option, if there is no other. */
+export function commonError(errors: readonly InputError[]): CommandError | undefined {
+  const first = errors[0]?.error;
+  const isCommon = errors.every(
+    ({ error }) => error.message === first?.message && error.source === first.source,
+  );
+  return isCommon ? first : undefined;
+}
+
+/** Returns an error as the verdict on its file, which is how `verify` reports it. */
+export function errorVerdict({ source, error }: InputError): Answer {
+  const { diagnostic, source: place = source } = error;
+  const { outcome } = failedAnswer('verify', error);
+  return {
+    outcome,
+    text: ({ style }) => `${renderDiagnostic(diagnostic, place, style)}\n`,
+    data: { verdict: outcome, verified: false, file: source, diagnostics: [diagnostic] },
+    findings: [{ source: place, diagnostic }],
+  };
+}
+
+/**
+ * Adds errors to the verdicts of `check`. The first error decides the exit code and the top-level
+ * JSON fields, as it does if it is the only result. All errors go to standard error.
+ */
+export function withErrors<Verdicts extends Answer>(
+  verdicts: Verdicts,
+  errors: readonly InputError[],
+): Verdicts {
+  const [first] = errors;
+  if (first === undefined) {
+    return verdicts;
+  }
+
+  const failure = failedAnswer('check', first.error);
+  const failures = errors.map(errorVerdict);
+  const { files } = listedAnswers([verdicts, ...failures]).data as { readonly files: unknown };
+  return {
+    ...verdicts,
+    outcome: failure.outcome,
+    data: { ...failure.data, files, verified: false },
+    findings: [...failures.flatMap(({ findings = [] }) => findings), ...(verdicts.findings ?? [])],
+    error: (screen) => failures.map(({ text }) => text?.(screen)).join(''),
+  };
+}
