@@ -7,7 +7,6 @@ import { withUnreadInputNote } from '../proof/standard-input.js';
 import { type CheckedProofs, checkFound } from './checkers.js';
 import {
   attemptEach,
-  commonError,
   distinctErrors,
   type InputError,
   isInputError,
@@ -45,12 +44,13 @@ export async function checkInputs(
 ): Promise<CheckedProofs> {
   const attempts = await checkEach(context, inputs, request);
   const answers = attempts.filter((attempt): attempt is CheckedProofs => !isInputError(attempt));
-  const errors = distinctErrors([...inputs.errors, ...attempts.filter(isInputError)]);
+  const allErrors = [...inputs.errors, ...attempts.filter(isInputError)];
+  const errors = distinctErrors(allErrors, { hasVerdicts: answers.length > 0 });
   const unchecked = await uncheckedAmong(context, inputs);
 
-  const error = commonError(errors);
-  if (error && answers.length === 0 && unchecked.length === 0) {
-    throw error;
+  const [firstError] = errors;
+  if (firstError && answers.length + errors.length + unchecked.length === 1) {
+    throw firstError.error;
   }
   const combined = combinedAnswer(context, answers, inputs, request);
   return withUnchecked(context, withErrors(combined, errors), unchecked);

@@ -1,5 +1,7 @@
 import { type Answer, listedAnswers } from '../../../report/answer.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
+import { groupBy } from '../../../support/collections/groups.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import type { TaskDescription } from '../../../support/work.js';
 import { CommandError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
@@ -39,19 +41,18 @@ export function isInputError(attempt: unknown): attempt is InputError {
   return Object(attempt).error instanceof CommandError;
 }
 
-/** Leaves out repeated errors. `--fix` meets an error twice, because it checks each file twice. */
-export function distinctErrors(errors: readonly InputError[]): readonly InputError[] {
-  const keyOf = ({ source, error }: InputError): string => `${source}\n${error.message}`;
-  return [...new Map(errors.map((error) => [keyOf(error), error])).values()];
-}
-
-/** Returns the error that all inputs share, such as a wrong option, if there is no other. */
-export function commonError(errors: readonly InputError[]): CommandError | undefined {
-  const first = errors[0]?.error;
-  const isCommon = errors.every(
-    ({ error }) => error.message === first?.message && error.source === first.source,
+/**
+ * Leaves out repeated errors. `--fix` meets an error twice, because it checks each file twice. If
+ * no file has a verdict, an error that several share is probably about an option.
+ */
+export function distinctErrors(
+  errors: readonly InputError[],
+  { hasVerdicts }: { readonly hasVerdicts: boolean },
+): readonly InputError[] {
+  const groups = groupBy(errors, ({ source, error }) =>
+    JSON.stringify([hasVerdicts ? source : error.source, error.message]),
   );
-  return isCommon ? first : undefined;
+  return [...groups.values()].map((group) => itemAt(group, 0));
 }
 
 /** Returns an error as the verdict on its file, which is how `verify` reports it. */

@@ -182,6 +182,10 @@ test('a missing file decides the exit code of check, and hides no verdict', asyn
 
 test('an error that is not about any one file is reported once', async () => {
   const paths = [write('a.chain', PROOF), write('b.chain', PROOF)];
+  write('notes.txt', 'to do');
+  const inFolder = await sameview(['check', folder, '--from', 'nonsense']);
+  expect(inFolder.stderr.match(/hint:/g)).toHaveLength(1);
+
   const { exit, stderr } = await sameview(['check', ...paths, '--from', 'nonsense']);
   expect([exit, stderr]).toEqual([
     2,
