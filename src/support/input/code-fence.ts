@@ -7,13 +7,20 @@ const FENCE = /^\s*(?:(?:[-+*]|\d+[.)])\s+)?(`{3,}(?=[^`]*$)|~{3,})\s*(.*)$/s;
  * Text that is notation and not an info string. Backticks may quote notation on the same line, and
  * tildes are spaces in LaTeX, as in `~~~\sim 100`.
  */
-const NOTATION =
-  /^(?:[\\$=:≔…]|\{\\|p?\d+(?:\s|$)|\S(?:[_^]|\s*=)|sameview\/\S+\s+\d|(?:lemma|theorem)\s)|[~∼≈]|:=/iu;
+const NOTATION: readonly RegExp[] = [
+  /[~∼≈]|:=/,
+  // LaTeX, or a sign at the start of a line
+  /^(?:[\\$=:≔…]|\{\\)/,
+  // A witness, inputs, a name or a model
+  /^(?:p?\d+(?:\s|$)|\S[_^]|\S\s*=)/iu,
+  /^(?:sameview\/\S+\s+\d|(?:lemma|theorem)\s)/i,
+];
 
 /** Returns the backticks or tildes of a line that is a Markdown code fence. */
 export function fenceIn(line: string): string | undefined {
   const [, fence, info = ''] = FENCE.exec(line) ?? [];
-  return /^\s*```\w*$/.test(line) || !NOTATION.test(info) ? fence : undefined;
+  const isPlainFence = /^\s*```\w*$/.test(line);
+  return isPlainFence || !NOTATION.some((pattern) => pattern.test(info)) ? fence : undefined;
 }
 
 /** Follows the code blocks of a Markdown text. A block may quote one that has another fence. */

@@ -38,6 +38,13 @@ law([prose, fences])('any prose may surround a chain in any code fence', async (
   expect(steps).toEqual((await readText(CHAIN)).steps);
 });
 
+test('JSON may be in a fence of tildes', async () => {
+  const model = { n: 3, f: 1, rounds: 1 };
+  const json = { format: 'sameview/chain', version: 1, model, executions: [{ inputs: '000' }] };
+  const { result, steps } = await readText(`~~~json\n${JSON.stringify(json)}\n~~~\n`);
+  expect([result.kind, steps.length]).toEqual(['complete', 1]);
+});
+
 test.each([
   ['quotes another block', `\`\`\`\`md\n\`\`\`\n${CHAIN}\`\`\`\nDone.\n\`\`\`\`\n`],
   ['follows an underlined title', `Proof\n~~~~~\n\`\`\`\n${CHAIN}\`\`\`\nDone.\n`],
