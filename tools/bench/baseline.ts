@@ -1,12 +1,12 @@
 import { execFileSync, execSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /*
- * `npm run bench -- baseline [check|scenarios] [PAIRS]` compares a command with a fixed earlier
- * version, which it builds from the history. A comparison with the previous release alone would let
- * small losses add up.
+ * `npm run bench -- baseline [check|scenarios|statements] [PAIRS]` compares a command with a fixed
+ * earlier version, which it builds from the history. A comparison with the previous release alone
+ * would let small losses add up.
  */
 
 interface Comparison {
@@ -41,7 +41,28 @@ const SCENARIOS: Comparison = {
   },
 };
 
-const comparison = process.argv[2] === 'scenarios' ? SCENARIOS : CHECK;
+const STATEMENTS: Comparison = {
+  version: '1.10.0',
+  commit: 'af8a5337',
+  pairs: 7,
+  jobs: (checkout) => {
+    const twoCrashes = join(checkout, 'examples/slides/two-crashes.chain');
+    const oneCrash = join(checkout, 'one-crash.chain');
+    const statement = 'α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
+    writeFileSync(oneCrash, `sameview/chain 1\nn=100 f=1\n${statement}\n`);
+    return {
+      'two crashes, n=10': ['check', twoCrashes, '-n', '10..10'],
+      'one crash, n=100': ['check', oneCrash],
+    };
+  },
+};
+
+const COMPARISONS: Readonly<Record<string, Comparison>> = {
+  scenarios: SCENARIOS,
+  statements: STATEMENTS,
+};
+
+const comparison = COMPARISONS[process.argv[2] ?? ''] ?? CHECK;
 const pairs = Number(process.argv[3] ?? comparison.pairs);
 
 const baseline = mkdtempSync(join(tmpdir(), 'sameview-'));

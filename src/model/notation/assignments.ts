@@ -1,18 +1,10 @@
-import { BoundedCache } from '../../support/collections/bounded-cache.js';
 import { LimitReached } from '../../support/work.js';
 import type { ClauseCondition } from './clause.js';
 import { regionsOf } from './existence.js';
-import {
-  type IndexSum,
-  type IndexValues,
-  keyOf,
-  modelValues,
-  variablesOf,
-} from './index-expression.js';
+import { type IndexValues, modelValues, variablesOf } from './index-expression.js';
 import {
   type ExistingInstance,
   type FailureInstance,
-  failureOf,
   type MissingInstance,
   type PatternContext,
   startOf,
@@ -20,6 +12,7 @@ import {
 } from './instantiate.js';
 import { type ExecutionPattern, indicesByPart, type NamePattern } from './pattern.js';
 import { ascending, boundsOf, intersection, type Region, substituted } from './region.js';
+import { sharedFailure } from './repeated-pattern.js';
 
 /** The maximum number of assignments of variables in all definitions and statements of a file. */
 export const MAX_ASSIGNMENTS = 10_000_000;
@@ -219,25 +212,10 @@ function prefixesOf(
   return indicesByPart(pattern).map((indices, i) => {
     const variables = variablesOf([...(shorter ? [shorter] : []), ...indices]);
     const template = pattern.failures[i - 1];
-    const compute = template && ((values: IndexValues) => failureOf(template, values, context));
-    // If each variable is an index of this failure, no two assignments can share it.
-    const isUnique = allVariables.every((variable) => indices.some((it) => it.text === variable));
-    const failure = compute && !isUnique ? remembered(indices, compute) : compute;
+    const failure = template && sharedFailure(template, indices, allVariables, context);
     shorter = { pattern, failure, shorter, variables };
     return shorter;
   });
-}
-
-/** Many assignments give a failure the same indices, and then share it. */
-function remembered<T>(
-  indices: readonly IndexSum[],
-  compute: (values: IndexValues) => T,
-): (values: IndexValues) => T {
-  const known = new BoundedCache<number | string, T>();
-  return (values) => {
-    const key = keyOf(indices.map((it) => it.valueIn(values)));
-    return known.get(key) ?? known.set(key, compute(values));
-  };
 }
 
 function picked(values: IndexValues, variables: readonly string[]): IndexValues {

@@ -65,7 +65,12 @@ export function executionOf(
   variables: IndexValues | undefined,
   context: PatternContext,
 ): Execution | undefined {
-  const instance = instantiate(pattern, { ...modelValues(context.model), ...variables }, context);
+  const values = { ...modelValues(context.model), ...variables };
+  return builtExecution(instantiate(pattern, values, context));
+}
+
+/** Builds an instance's execution, if it has one. */
+export function builtExecution(instance: PatternInstance): Execution | undefined {
   const built = instance.kind === 'existing' ? instance.build() : undefined;
   return built && 'inputs' in built ? built : undefined;
 }

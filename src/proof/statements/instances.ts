@@ -1,4 +1,4 @@
-import type { Execution } from '../../kernel/model/execution.js';
+import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type {
   Assignments,
   CappedVariable,
@@ -9,12 +9,9 @@ import type { ClauseCondition } from '../../model/notation/clause.js';
 import { conditionOn } from '../../model/notation/clause.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { processRegion } from '../../model/notation/existence.js';
-import {
-  type IndexSum,
-  type IndexValues,
-  modelValues,
-} from '../../model/notation/index-expression.js';
-import { executionOf, instantiate } from '../../model/notation/instantiate.js';
+import type { IndexSum, IndexValues } from '../../model/notation/index-expression.js';
+import { builtExecution, executionOf } from '../../model/notation/instantiate.js';
+import { type Instantiator, instantiatorOf } from '../../model/notation/repeated-pattern.js';
 import { type Invalid, invalid } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import { LimitReached, type Work } from '../../support/work.js';
@@ -44,6 +41,9 @@ export interface StatementInstance {
 
 type Executions = StatementInstance['executions'];
 type ExecutionBuilder = (variables: IndexValues | undefined) => Executions;
+
+/** One for each term of a statement that has a pattern. */
+type Instantiators = readonly (Instantiator | undefined)[];
 
 const NONE: Executions = [];
 
@@ -100,13 +100,16 @@ export function* instancesWithin(
 ): Work<InstanceList | Invalid> {
   const { assignments } = room;
   const instances: StatementInstance[] = [];
-  const build = builderOf(statement, definitions);
+  const instantiators = statement.patterns.map(
+    (pattern) => pattern && instantiatorOf(pattern, statement.variables, definitions),
+  );
+  const build = builderOf(instantiators, definitions);
   try {
     for (const found of assignments.of(constraintsOf(statement, definitions))) {
       if (found === undefined || room.instances % PAUSE_INTERVAL === 0) yield 0;
       if (found === undefined) continue;
       if (--room.instances < 0) return tooManyExecutions(statement);
-      const fits = reserve(statement, found, definitions, room);
+      const fits = reserve(statement, found, instantiators, room);
       if (!fits && room.needsExecutions) return tooManyExecutions(statement);
       instances.push(new LazyInstance(statement, variablesIn(statement, found), build, fits));
     }
@@ -166,26 +169,51 @@ function witnessExists(witness: IndexSum, { model, first }: Definitions): Clause
 function reserve(
   { patterns }: ChainStatement,
   { values, instanceOf }: VariableAssignment,
-  definitions: Definitions,
+  instantiators: Instantiators,
   room: InstanceRoom,
 ): boolean {
   if (room.executions < 0) return false;
-  for (const pattern of patterns) {
-    const instance =
-      pattern &&
-      (instanceOf(pattern) ??
-        instantiate(pattern, { ...modelValues(definitions.model), ...values }, definitions));
+  for (let i = 0; i < patterns.length; i++) {
+    const pattern = patterns[i];
+    const instance = pattern && (instanceOf(pattern) ?? instantiators[i]!(values));
     if (instance?.kind === 'existing') room.executions -= Math.max(1, instance.size / USUAL_SIZE);
   }
   return room.executions >= 0;
 }
 
-/** Returns a function that builds the executions of a statement's instances. */
-function builderOf({ patterns }: ChainStatement, definitions: Definitions): ExecutionBuilder {
-  return (variables) =>
-    definitions.assignments.withoutCharge(() =>
-      patterns.map((pattern) => pattern && executionOf(pattern, variables, definitions)),
-    );
+/**
+ * Returns a function that builds the executions of a statement's instances. In `A_j ~ A_{j+1}`,
+ * each instance starts where the previous one ended. The two then share one object, which is
+ * validated, looked up and stored only once.
+ */
+function builderOf(instantiators: Instantiators, definitions: Definitions): ExecutionBuilder {
+  let previous: Execution | undefined;
+  const build = (variables: IndexValues | undefined): Executions =>
+    instantiators.map((instantiate) => {
+      const execution = instantiate && builtExecution(instantiate(variables));
+      if (!(execution && previous && isCopy(execution, previous))) previous = execution;
+      return previous;
+    });
+  return (variables) => definitions.assignments.withoutCharge(() => build(variables));
+}
+
+/** A quick test for executions with the same start and the same crashes. It may miss a copy. */
+function isCopy(a: Execution, b: Execution): boolean {
+  if (a.inputs !== b.inputs || a.omissions !== b.omissions) return false;
+  return (
+    a.crashes.length === b.crashes.length &&
+    a.crashes.every((crash, i) => isSameCrash(crash, b.crashes[i]!))
+  );
+}
+
+function isSameCrash(a: Crash, b: Crash): boolean {
+  if (a === b) return true;
+  return (
+    a.process === b.process &&
+    a.round === b.round &&
+    a.reaches.length === b.reaches.length &&
+    a.reaches.every((receiver, i) => receiver === b.reaches[i])
+  );
 }
 
 /** The steps of an instance. The builder explains why a term has no execution. */

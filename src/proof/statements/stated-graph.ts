@@ -44,14 +44,22 @@ export class StatedGraph {
   readonly nodes: StepText[] = [];
   readonly #ids = new Map<string, number>();
   readonly #edges: StatedEdge[] = [];
+  /** An instance often starts with the execution that was added last. */
+  #latest: { readonly execution: Execution; readonly node: number } | undefined;
 
   /** Returns the node of a valid execution. */
   add(text: StepText): number {
-    const key = keyOf(text.execution);
-    const known = this.#ids.get(key);
-    if (known !== undefined) return known;
-    this.#ids.set(key, this.nodes.length);
-    return this.nodes.push(text) - 1;
+    const { execution } = text;
+    if (execution === this.#latest?.execution) return this.#latest.node;
+
+    const key = keyOf(execution);
+    let node = this.#ids.get(key);
+    if (node === undefined) {
+      node = this.nodes.push(text) - 1;
+      this.#ids.set(key, node);
+    }
+    this.#latest = { execution, node };
+    return node;
   }
 
   join(edge: StatedEdge): void {

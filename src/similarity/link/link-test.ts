@@ -10,8 +10,10 @@ import { hasMoreWitnesses } from './deadline-witness.js';
  * link. A finished proof never rests on this test alone.
  */
 export class LinkTest {
-  readonly #before: PackedExecution;
+  #before: PackedExecution;
   #after: PackedExecution;
+  /** The execution in `#after`. The next link usually starts there. */
+  #loaded: Execution | undefined;
   readonly #difference: Difference;
 
   constructor(readonly model: Model) {
@@ -21,7 +23,9 @@ export class LinkTest {
   }
 
   isValid(execution: Execution): boolean {
-    if (this.#after.load(execution) === undefined) return true;
+    if (execution === this.#loaded) return true;
+    this.#loaded = this.#after.load(execution) === undefined ? execution : undefined;
+    if (this.#loaded) return true;
     // After a fault, a packed execution cannot be used again.
     this.#after = new PackedExecution(this.model);
     return false;
@@ -32,7 +36,10 @@ export class LinkTest {
    * to tell, or to say what is wrong.
    */
   isLink(before: Execution, after: Execution, witness: number | undefined): boolean | undefined {
-    if (!this.isValid(after) || this.#before.load(before)) return undefined;
+    if (!this.isValid(before)) return undefined;
+    [this.#before, this.#after] = [this.#after, this.#before];
+    this.#loaded = undefined;
+    if (!this.isValid(after)) return undefined;
     const [a, b] = [this.#before, this.#after];
     if (witness !== undefined && !isWithin(witness, 0, this.model.n - 1)) return undefined;
     this.#difference.propagate(a, b, witness);
