@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { properties } from '../draw/render/svg-style.js';
 import { visible } from '../support/text/escape.js';
+import type { Work } from '../support/work.js';
 import { type ChainSource, isEditable } from './editable-text.js';
 import type { PageSubject } from './subject/subject.js';
 import { withPlan } from './tour/embedded-plan.js';
@@ -35,11 +36,12 @@ interface EntryScript {
  * A self-contained page. Its content security policy blocks external resources and allows only the
  * page's own scripts, identified by hash, so text from a chain file cannot run as code.
  */
-export function explorerPage(
+export function* explorerPage(
   subject: PageSubject | undefined,
   assets: PageAssets,
   { front, source }: { front?: EntryScript; source?: ChainSource | undefined } = {},
-): string {
+): Work<string> {
+  const planned = subject && ('steps' in subject ? subject : yield* withPlan(subject));
   const own = subject ? escapedScript('steps' in subject ? assets.steps : assets.script) : '';
   const [script, deferredScript] = front ? [escapedScript(front.script), own] : [own, ''];
   const editor = source || (subject && isEditable(subject)) ? assets.editor : '';
@@ -50,11 +52,7 @@ export function explorerPage(
   ];
   return htmlPage('sameview', allowed, style, [
     `<noscript>${WITHOUT_SCRIPTS}</noscript>`,
-    ...inertElement(
-      'application/json',
-      'subject',
-      subject && embedded('steps' in subject ? subject : withPlan(subject)),
-    ),
+    ...inertElement('application/json', 'subject', planned && embedded(planned)),
     ...inertElement('application/json', 'front', front && embedded(front.data)),
     ...inertElement('application/json', 'source', source && embedded(source)),
     ...inertElement('text/plain', 'editor', editor),

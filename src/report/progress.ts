@@ -9,7 +9,10 @@ export function progressText(
 ): string {
   if (typeof done === 'string') return done;
   // Work that cannot tell how far it is yields 0, which allows no estimate.
-  if (done === 0) return `${doing}, ${duration(seconds)} so far`;
+  if (done === 0) {
+    const none = unit !== undefined && total !== undefined ? ` 0 ${unit}` : '';
+    return `${doing}${none}, ${duration(seconds)} so far`;
+  }
   const [count, rate] = [done, done / seconds].map((it) => grouped(Math.round(it)));
   const counted = unit === undefined ? doing : `${doing} ${count} ${unit}, ${rate} a second`;
   const whole = unit === undefined ? 1 : total;

@@ -26,6 +26,35 @@ export function runToEnd<T>(work: Work<T>): T {
   }
 }
 
+/**
+ * The counterpart of `yield` for code that is built from promises. Awaiting it lets the caller show
+ * progress, and is cheap enough to do every few milliseconds.
+ */
+export type Pause = () => Promise<void>;
+
+/** Runs a computation to completion, and pauses wherever it yields. */
+export async function runWithPauses<T>(work: Work<T>, pause: Pause | undefined): Promise<T> {
+  for (;;) {
+    const step = work.next();
+    if (step.done) return step.value;
+    await pause?.();
+  }
+}
+
+/** The number of bytes that a reader gets between two pauses. */
+const BYTES_PER_PAUSE = 1 << 13;
+
+/** Passes bytes to a reader in small chunks, with a pause between them. */
+export async function* withPauses(
+  bytes: Uint8Array,
+  pause: Pause | undefined,
+): AsyncGenerator<Uint8Array> {
+  for (let start = 0; start < bytes.length; start += BYTES_PER_PAUSE) {
+    if (start > 0) await pause?.();
+    yield bytes.subarray(start, start + BYTES_PER_PAUSE);
+  }
+}
+
 /** A limit, such as the number of states, was reached before there was a result. */
 export class LimitReached extends Error {}
 

@@ -1,5 +1,6 @@
 import { MAX_STRIP_LINKS } from '../../proof/levels/row-cuts.js';
 import type { Arrangement } from '../../report/figure-content/chain-figure.js';
+import type { AsyncWork } from '../../support/work.js';
 import type { ChosenFigure } from './figure.js';
 import type { DrawRequest } from './request.js';
 import { type DrawSubject, type ExcerptSubject, linksIn } from './subjects/subject.js';
@@ -9,10 +10,10 @@ import { type DrawSubject, type ExcerptSubject, linksIn } from './subjects/subje
  * whole proof is too long for one. This function has no side effects. It is asynchronous only
  * because the alternatives for a long proof are imported on demand.
  */
-export async function chooseFigure(
+export async function* chooseFigure(
   subject: DrawSubject,
   request: DrawRequest,
-): Promise<ChosenFigure> {
+): AsyncWork<ChosenFigure> {
   const { figure, selection } = request;
   if (subject.kind === 'faulty') {
     return { kind: 'false-step', subject };
@@ -39,8 +40,8 @@ export async function chooseFigure(
 
   const { chooseForLongChain, chooseForLongFile } = await import('./long-proof.js');
   return subject.kind === 'computed'
-    ? chooseForLongChain(subject, request)
-    : chooseForLongFile(subject, request);
+    ? yield* chooseForLongChain(subject, request)
+    : yield* chooseForLongFile(subject, request);
 }
 
 /** Two listed executions are compared, and more form a row. */

@@ -3,6 +3,7 @@ import { stepHeading } from '../../proof/levels/move-words.js';
 import { headingOf } from '../../proof/plan/plan-words.js';
 import { once } from '../../support/collections/lazy.js';
 import { DEFAULT_NAMES, processName } from '../../support/text/names.js';
+import { runToEnd } from '../../support/work.js';
 import type { ChainSubject } from '../subject/subject.js';
 import { shownPlan } from '../tour/embedded-plan.js';
 import { movesOf } from '../tour/moves.js';
@@ -15,7 +16,7 @@ export function headingsOf(
 ): (level: ProofLevel) => string {
   const names = subject.names ?? DEFAULT_NAMES;
   const moves = once(() => movesOf(subject, whole, names));
-  const plan = once(() => shownPlan(subject));
+  const plan = once(() => runToEnd(shownPlan(subject)));
   return (level) => {
     const title = titleOf(level, names);
     if (level.isLink || level.parent === undefined) return title;

@@ -10,6 +10,7 @@ import { explanationOf, headingOf, signWords, startOf } from '../../proof/plan/p
 import { mostFaulty } from '../../proof/plan/segments.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { DEFAULT_NAMES } from '../../support/text/names.js';
+import type { Work } from '../../support/work.js';
 import { embeddedChain } from '../embedded-chain.js';
 import type { ChainSubject, EmbeddedPlanStep } from '../subject/subject.js';
 import { movesOf } from './moves.js';
@@ -17,7 +18,7 @@ import { movesOf } from './moves.js';
 /* A plan is derived when its page is written, which keeps the page small and quick to open. */
 
 /** The plan that `draw` shows for this proof. Undefined if there is none, or `movesOf` has it. */
-export function shownPlan(subject: ChainSubject): Plan | undefined {
+export function* shownPlan(subject: ChainSubject): Work<Plan | undefined> {
   if (!fitsPlan(subject.model)) return undefined;
   if (subject.kind === 'given') {
     const { verdict, statements = [], executions, total } = subject;
@@ -25,12 +26,13 @@ export function shownPlan(subject: ChainSubject): Plan | undefined {
       return undefined;
   }
   const { whole } = embeddedChain(subject);
+  yield 0;
   const needsPlan = whole.links > MAX_STRIP_LINKS && !movesOf(subject, whole, DEFAULT_NAMES);
-  return needsPlan ? planOf(whole) : undefined;
+  return needsPlan ? yield* planOf(whole) : undefined;
 }
 
-export function withPlan(subject: ChainSubject): ChainSubject {
-  const plan = shownPlan(subject);
+export function* withPlan(subject: ChainSubject): Work<ChainSubject> {
+  const plan = yield* shownPlan(subject);
   return { ...subject, plan: plan?.steps.map((it) => embeddedStep(it, plan.whole, subject)) };
 }
 

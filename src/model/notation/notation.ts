@@ -86,20 +86,23 @@ export function compareOmissions(a: Omission, b: Omission): number {
 
 /** Every process except `these` and `process`. */
 export function others(these: readonly number[], process: number, n: number): readonly number[] {
-  const without = new Set([...these, process]);
-  return Array.from({ length: n }, (_, q) => q).filter((q) => !without.has(q));
+  const without = new Set(these);
+  const rest: number[] = [];
+  for (let q = 0; q < n; q++) if (q !== process && !without.has(q)) rest.push(q);
+  return rest;
 }
 
 /**
  * The shorter of the two notations for the processes that are reached (or heard). `-` wins ties.
  */
 function formatPeers(reached: readonly number[], lost: readonly number[], names: Names): string {
-  const reach = reached.length === 0 ? '' : `:${peerList(reached, DEFAULT_NAMES)}`;
+  if (reached.length === 0) return '';
+  const reach = `:${peerList(reached, DEFAULT_NAMES)}`;
   const but = `-${peerList(lost, DEFAULT_NAMES)}`;
   // Lengths are compared in the default names, so that other names never change the form.
   if (but.length <= reach.length)
     return names === DEFAULT_NAMES ? but : `-${peerList(lost, names)}`;
-  return names === DEFAULT_NAMES || reach === '' ? reach : `:${peerList(reached, names)}`;
+  return names === DEFAULT_NAMES ? reach : `:${peerList(reached, names)}`;
 }
 
 function peerList(peers: readonly number[], names: Names): string {

@@ -80,8 +80,6 @@ export class Body {
   /** Caches the live processes for each set of dead ones. */
   readonly #alive = new Map<string, readonly number[]>();
   #steps: BodyStep[] = [];
-  #isLast: ((traced: TracedStatement) => boolean) | undefined;
-  #hasStopped = false;
 
   constructor(
     readonly proof: Proof<number>,
@@ -100,12 +98,14 @@ export class Body {
   }
 
   /**
-   * Reports each statement until `isLast` returns true, and returns the failures at that point. A
-   * block is reported before it runs, so it is safe to trace a body up to its first error.
+   * Yields each statement, and returns the failures at the end. A block is yielded before it runs,
+   * so it is safe to trace a body up to its first error.
    */
-  trace(isLast: (traced: TracedStatement) => boolean): readonly Crash[] {
-    this.#isLast = isLast;
-    this.steps();
+  *trace(): Generator<TracedStatement, readonly Crash[]> {
+    const { lemma, processes } = this.applied;
+    this.#names.splice(0, this.#names.length, ...processes);
+    this.#failing = crashesOf(lemma?.from ?? [], this.applied, this.model);
+    yield* this.#trace(lemma?.body ?? this.proof.theorem, false);
     return this.#failing;
   }
 
@@ -128,21 +128,42 @@ export class Body {
   }
 
   #run(statements: readonly Statement<number>[], isUndo: boolean): void {
-    for (const statement of isUndo ? statements.toReversed() : statements) {
-      if (this.#hasStopped) return;
-      if (this.#isLast) this.#traceStatement(statement, isUndo);
-      else this.#runStatement(statement, isUndo);
+    for (const statement of isUndo ? statements.toReversed() : statements)
+      this.#runStatement(statement, isUndo);
+  }
+
+  *#trace(statements: readonly Statement<number>[], isUndone: boolean): Generator<TracedStatement> {
+    for (const statement of isUndone ? statements.toReversed() : statements) {
+      const before = this.#failing;
+      const applied = statement.kind === 'use' ? this.#use(statement, isUndone) : undefined;
+      if ('sender' in statement) this.#changeMessages(statement, isUndone);
+      yield { statement, names: [...this.#names], isUndone, before, after: this.#failing, applied };
+      yield* this.#traceInside(statement, isUndone);
     }
   }
 
-  #traceStatement(statement: Statement<number>, isUndone: boolean): void {
-    const before = this.#failing;
-    const applied = statement.kind === 'use' ? this.#use(statement, isUndone) : undefined;
-    if ('sender' in statement) this.#changeMessages(statement, isUndone);
-    const names = [...this.#names];
-    const traced = { statement, names, isUndone, before, after: this.#failing, applied };
-    this.#hasStopped = this.#isLast!(traced);
-    if ('body' in statement || statement.kind === 'if') this.#runStatement(statement, isUndone);
+  *#traceInside(statement: Statement<number>, isUndone: boolean): Generator<TracedStatement> {
+    if (statement.kind === 'undo') {
+      yield* this.#trace(statement.body, !isUndone);
+    } else if (statement.kind === 'if') {
+      yield* this.#trace(this.#branch(statement), isUndone);
+    } else if (statement.kind === 'let' || statement.kind === 'for') {
+      for (const process of this.#boundBy(statement, isUndone)) {
+        this.#names.push(process);
+        yield* this.#trace(statement.body, isUndone);
+        this.#names.pop();
+      }
+    }
+  }
+
+  /** The processes that a block binds its name to, in order. A `let` has exactly one. */
+  #boundBy(
+    block: Extract<Statement<number>, { kind: 'let' | 'for' }>,
+    isUndo: boolean,
+  ): readonly number[] {
+    if (block.kind === 'let') return [this.#others().at(block.end === 'lowest' ? 0 : -1)!];
+    const range = this.#selection(block.of);
+    return (block.first === 'lowest') === isUndo ? range.toReversed() : range;
   }
 
   #runStatement(statement: Statement<number>, isUndo: boolean): void {
@@ -151,11 +172,7 @@ export class Body {
     else if (statement.kind === 'undo') this.#run(statement.body, !isUndo);
     else if (statement.kind === 'if') this.#run(this.#branch(statement), isUndo);
     else if (statement.kind === 'let')
-      this.#runWithName(
-        this.#others().at(statement.end === 'lowest' ? 0 : -1)!,
-        statement.body,
-        isUndo,
-      );
+      this.#runWithName(this.#boundBy(statement, isUndo)[0]!, statement.body, isUndo);
     else if (statement.kind === 'for') this.#loop(statement, isUndo);
     else this.#linkOfMessages(statement, isUndo);
   }
@@ -173,14 +190,13 @@ export class Body {
     this.#link(change, this.#witness(link.witness, 0, [process], process), [change]);
   }
 
-  #loop({ of, first, body }: Loop<number>, isUndo: boolean): void {
-    const range = this.#selection(of);
+  #loop(loop: Loop<number>, isUndo: boolean): void {
     const outer = [...this.#names];
     const outerSteps = this.#steps;
-    for (const process of (first === 'lowest') === isUndo ? range.toReversed() : range) {
+    for (const process of this.#boundBy(loop, isUndo)) {
       const from = this.#failing;
       // An iteration's steps are recomputed on demand, since keeping them would take gigabytes.
-      const steps = () => this.#stepsFrom([...outer, process], from, body, isUndo);
+      const steps = () => this.#stepsFrom([...outer, process], from, loop.body, isUndo);
       const inside = steps();
       this.#steps = outerSteps;
       this.#record({ kind: 'turn', process, from, steps }, linksOf(inside), proposalsIn(inside));
@@ -357,9 +373,9 @@ function without(
   processes: readonly number[],
   crashed: readonly { readonly process: number }[],
 ): readonly number[] {
-  return crashed.length === 0
-    ? processes
-    : processes.filter((p) => !crashed.some(({ process }) => process === p));
+  if (crashed.length === 0) return processes;
+  const dead = new Set(crashed.map(({ process }) => process));
+  return processes.filter((p) => !dead.has(p));
 }
 
 /** The values of the numbers in scope, in the order in which `resolve.ts` indexes them. */

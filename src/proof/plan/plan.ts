@@ -3,6 +3,7 @@ import { formatExecution } from '../../model/notation/notation.js';
 import { stepsFrom } from '../../similarity/chain/chain.js';
 import { changesBetween } from '../../similarity/chain/changes-between.js';
 import { type Link, stepActionOf } from '../../similarity/chain/derivation.js';
+import type { Work } from '../../support/work.js';
 import { groupSteps } from '../levels/group-steps.js';
 import { ProofLevel } from '../levels/level.js';
 import { contradictionAt } from '../levels/level-words.js';
@@ -71,22 +72,27 @@ const COMPOUND: Limits = { signsPerStep: 8, stepsPerRound: 3, keepsCompounds: tr
 const WIDE: Limits = { ...COMPOUND, signsPerStep: 14 };
 
 /** The plan of a valid chain. Undefined unless it proves the bound, and is regular enough. */
-export function planOf(whole: ProofLevel): Plan | undefined {
+export function* planOf(whole: ProofLevel): Work<Plan | undefined> {
   if (!fitsPlan(whole.chain.model) || whole.isLink || !contradictionAt(whole, {})) return undefined;
   // Regrouping the generated textbook chain would only find the same lemmas again.
   const isGenerated = stepActionOf(whole.descend([0, 0]).derivation).kind === 'silence';
   const canRegroup = whole.links <= MAX_REGROUPED && !isGenerated;
+  yield 0;
   const neutral = canRegroup ? regrouped(whole) : undefined;
-  const attempt = (divided: ProofLevel | undefined, limits: Limits): Plan | undefined =>
-    divided && new Planner(whole, limits).plan(divided);
   // Steps about one sender are the easiest to read. Failing those, the author's lemmas come first.
-  return (
-    attempt(neutral, SIMPLE) ??
-    attempt(whole, SIMPLE) ??
-    attempt(whole, COMPOUND) ??
-    attempt(neutral, COMPOUND) ??
-    attempt(whole, WIDE)
-  );
+  const attempts = [
+    [neutral, SIMPLE],
+    [whole, SIMPLE],
+    [whole, COMPOUND],
+    [neutral, COMPOUND],
+    [whole, WIDE],
+  ] as const;
+
+  for (const [divided, limits] of attempts) {
+    const plan = divided && (yield* new Planner(whole, limits).plan(divided));
+    if (plan) return plan;
+  }
+  return undefined;
 }
 
 /** The same links in levels that do not depend on how the chain was written. */
@@ -124,17 +130,18 @@ class Planner {
     readonly limits: Limits,
   ) {}
 
-  plan(divided: ProofLevel): Plan | undefined {
-    const last = unlessIrregular(() =>
-      this.#addStep(wholeSegment(divided, this.limits.keepsCompounds)),
-    );
-    return (
-      last && {
+  *plan(divided: ProofLevel): Work<Plan | undefined> {
+    try {
+      const last = yield* this.#addStep(wholeSegment(divided, this.limits.keepsCompounds));
+      return {
         whole: this.whole,
         steps: this.#steps,
         instanceAt: (span) => unlessIrregular(() => this.#instanceIn(last.segment, span)),
-      }
-    );
+      };
+    } catch (error) {
+      if (error instanceof Irregular) return undefined;
+      throw error;
+    }
   }
 
   #instanceIn(
@@ -155,8 +162,8 @@ class Planner {
   }
 
   /** Adds the step for a ≈, after those that it cites. */
-  #addStep(segment: PlanSegment): PlanStep {
-    const all = withIdleLinks(this.#folded(segment.parts(), segment), segment.level);
+  *#addStep(segment: PlanSegment): Work<PlanStep> {
+    const all = withIdleLinks(yield* this.#folded(segment.parts(), segment), segment.level);
     const { cites, segments } = all[0]!;
     const isSameSubject = !segment.level.parent || segments[0]?.process === segment.process;
     const continues =
@@ -174,25 +181,34 @@ class Planner {
   }
 
   /** Keeps the first turn of each loop, and joins the other turns into one sign. */
-  #folded(segments: readonly PlanSegment[], parent: PlanSegment): readonly PlanSign[] {
+  *#folded(segments: readonly PlanSegment[], parent: PlanSegment): Work<readonly PlanSign[]> {
     const [input, another] = segments.filter((it) => it.kind === 'input');
     const subject = input && !another ? input : parent;
-    return loopsIn(segments, subject.process).flatMap((loop) => {
+    const signs: PlanSign[] = [];
+    for (const loop of loopsIn(segments, subject.process)) {
       const [first] = loop;
       const shown = first.length > 1 ? 1 : this.#shownTurns(loop.length, parent);
-      const signs =
-        first.length > 1
-          ? this.#folded(first, parent)
-          : loop
-              .slice(0, shown)
-              .flat()
-              .map((it) => this.#cited(it));
+      if (first.length > 1) {
+        signs.push(...(yield* this.#folded(first, parent)));
+      } else {
+        for (const segment of loop.slice(0, shown).flat()) signs.push(yield* this.#cited(segment));
+      }
+
       const rest = loop.slice(shown);
-      if (rest.length === 0) return signs;
-      const isRepeat = rest.every((turn) => this.#check.repeats(first, turn));
-      if (isRepeat) this.#check.fold(first, rest);
-      return [...signs, { ...signOf(rest.flat()), repeats: isRepeat ? first : undefined }];
-    });
+      if (rest.length > 0) signs.push(yield* this.#joined(first, rest));
+    }
+    return signs;
+  }
+
+  /** One sign for the later turns of a loop, which says whether they repeat the first turn. */
+  *#joined(first: Turn, rest: readonly Turn[]): Work<PlanSign> {
+    const sign = signOf(rest.flat());
+    for (const turn of rest) {
+      yield 0;
+      if (!this.#check.repeats(first, turn)) return { ...sign, repeats: undefined };
+    }
+    this.#check.fold(first, rest);
+    return { ...sign, repeats: first };
   }
 
   /**
@@ -205,10 +221,11 @@ class Planner {
     return turns <= signs ? turns : signs - 1;
   }
 
-  #cited(segment: PlanSegment): PlanSign {
+  *#cited(segment: PlanSegment): Work<PlanSign> {
+    yield 0;
     const cites = segment.level.isLink
       ? undefined
-      : (this.#stepFor(segment) ?? this.#addStep(segment));
+      : (this.#stepFor(segment) ?? (yield* this.#addStep(segment)));
     if (cites) this.#check.cite(segment, cites.segment);
     return { ...signOf([segment]), cites };
   }

@@ -11,6 +11,18 @@ n=3 f=1
 α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}
 `;
 
+const OTHER_FILES = {
+  'wrong.proof':
+    'sameview/proof 1\nn=3 f=1\ntheorem:\n  for each other p, lowest first:\n    p proposes 1\n',
+  'class/ada/a.chain': `sameview/chain 1\nn=3 f=1\n000\n${'~p1 000 p0@1-p2\n~p1 000\n'.repeat(40)}`,
+  'task.json': JSON.stringify({
+    format: 'sameview/assignment',
+    version: 1,
+    title: 'One round',
+    parts: [{ name: 'a', points: 1, partial: true, model: { n: 3, f: 1, rounds: 1 } }],
+  }),
+};
+
 const ASSETS = { script: '', steps: '', style: '', editor: '', algorithm: '', algorithmWorker: '' };
 
 // Each look at the clock takes a second, so every pause of a task reports its progress.
@@ -25,7 +37,8 @@ afterEach(() => vi.restoreAllMocks());
 
 /** Runs a command line, and presses Ctrl-C at the first report that starts with `interruptAt`. */
 async function reportsOf(line: string, interruptAt?: string) {
-  const files = new MemoryFiles(['a', 'b', 'c'].map((name) => [`proofs/${name}.chain`, PROOF]));
+  const proofs = ['a', 'b', 'c'].map((name) => [`proofs/${name}.chain`, PROOF] as const);
+  const files = new MemoryFiles([...proofs, ...Object.entries(OTHER_FILES)]);
   const abort = new AbortController();
   const reports: string[] = [];
   const outcome = await capture([line.split(' ')], () => ({
@@ -53,6 +66,9 @@ test.each([
   [EXPLORE, 'checking statements'],
   [EXPLORE, 'listing executions'],
   [EXPLORE, 'illustrating statements'],
+  ['explore -n 4 -f 2 -o page.html', 'building the page'],
+  ['draw -n 4 -f 2 -o plan.svg', 'planning'],
+  ['check wrong.proof', 'explaining'],
   ['check ./proofs', 'checked 2 files'],
   ['verify ./proofs', 'checked 2 files'],
   ['check proofs/a.chain -n 3..5', 'checked 2 sizes'],
@@ -62,6 +78,11 @@ test.each([
   expect(reports.filter((report) => report.startsWith(phase))).toHaveLength(1);
   expect(outcome).toBeInstanceOf(Interrupted);
   expect(written).toEqual([]);
+});
+
+test('grade reports progress before its first answer is marked', async () => {
+  const { reports } = await reportsOf('grade task.json class');
+  expect(reports).toContain('graded 0 students, 1 s so far');
 });
 
 test('work that cannot tell how far it is shows its time instead of an estimate', () => {

@@ -7,6 +7,7 @@ import type { Model } from '../../../src/kernel/index.js';
 import type { Strategy } from '../../../src/similarity/generate/strategy.js';
 import { openInput } from '../../../src/support/input/input.js';
 import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
+import { runToEnd } from '../../../src/support/work.js';
 
 export function generated(model: Model, strategy: Strategy = 'textbook'): ChainSubject {
   return {
@@ -27,4 +28,4 @@ export async function written(text: string): Promise<ChainSubject> {
 }
 
 export const stopsOf = (subject: ChainSubject) =>
-  tourOf(withPlan(subject), embeddedChain(subject).whole, subject.names ?? DEFAULT_NAMES);
+  tourOf(runToEnd(withPlan(subject)), embeddedChain(subject).whole, subject.names ?? DEFAULT_NAMES);

@@ -4,6 +4,7 @@ import { formatExecution } from '../../../src/model/notation/notation.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { type Plan, type PlanSign, type PlanStep, planOf } from '../../../src/proof/plan/plan.js';
 import { argumentPicture } from '../../../src/report/figure-content/table/argument-picture.js';
+import { runToEnd } from '../../../src/support/work.js';
 import { draws, IS_THOROUGH, law } from '../../law.js';
 import { isCorrect, isDelivered, isUp, nestedView } from '../../oracle/views.js';
 import { chainOf, type VariedProof, variedProof, variedProofs } from './varied-proofs.js';
@@ -85,7 +86,7 @@ function cited({ cites, segments }: PlanSign, words: readonly string[]) {
 
 /** Returns the plan of a proof, if it has one, after checking it against the proof's links. */
 function replayedPlan({ model, executions }: VariedProof): Plan | undefined {
-  const plan = planOf(new ProofLevel(chainOf(model, executions)));
+  const plan = runToEnd(planOf(new ProofLevel(chainOf(model, executions))));
   const words = executions.slice(1).map((it, i) => wordOf(model, executions[i]!, it));
   if (plan) expect(matches(replay(plan.steps.at(-1)!, words), words)).toBe(true);
   return plan;
@@ -163,7 +164,7 @@ function expectTrueWords(
 law([variedProofs], { numRuns: draws(IS_THOROUGH ? 400 : 160) })(
   'each sign in the figure of a plan is true',
   ({ model, executions }) => {
-    const plan = planOf(new ProofLevel(chainOf(model, executions)));
+    const plan = runToEnd(planOf(new ProofLevel(chainOf(model, executions))));
     const known = new Map(executions.map((it) => [formatExecution(it), it]));
     const rows = plan ? argumentPicture(plan, {}).rows : [];
     const signs = rows.flatMap(({ cells }) =>

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runToEnd } from '../../../src/support/work.js';
 import { gapsOf, totalSteps } from '../../../src/topics/teaching/grading/answer-gaps.js';
 import { taskEnds } from '../../../src/topics/teaching/grading/task-ends.js';
 
@@ -19,8 +20,8 @@ function stretchOf(texts: readonly string[]) {
 
 test('an answer with more than 200 pieces is not measured', () => {
   const pieces = (count: number) => HALFWAY.slice(0, count).map((it) => stretchOf([it]));
-  expect(totalSteps(gapsOf(pieces(200), task)!)).toBe(task.steps);
-  expect(gapsOf(pieces(201), task)).toBeUndefined();
+  expect(totalSteps(runToEnd(gapsOf(pieces(200), task))!)).toBe(task.steps);
+  expect(runToEnd(gapsOf(pieces(201), task))).toBeUndefined();
 });
 
 test('an answer that needs more than five million comparisons is not measured', () => {
@@ -29,6 +30,6 @@ test('an answer that needs more than five million comparisons is not measured', 
     stretchOf([...HALFWAY.slice(size, 2 * size), '1'.repeat(n)]),
   ];
   // The nearest executions of the two halves differ in two inputs.
-  expect(totalSteps(gapsOf(halves(100), task)!)).toBe((2 * task.steps) / n);
-  expect(gapsOf(halves(2237), task)).toBeUndefined();
+  expect(totalSteps(runToEnd(gapsOf(halves(100), task))!)).toBe((2 * task.steps) / n);
+  expect(runToEnd(gapsOf(halves(2237), task))).toBeUndefined();
 });

@@ -7,6 +7,7 @@ import { lossAt } from '../../../src/model/failures/delivery.js';
 import { isSame } from '../../../src/model/notation/same-execution.js';
 import { stepsFrom } from '../../../src/similarity/chain/chain.js';
 import { constructedChain } from '../../../src/similarity/generate/construction.js';
+import { runToEnd } from '../../../src/support/work.js';
 import { partialCredit } from '../../../src/topics/teaching/grading/partial-credit.js';
 import { draws, law, sampled } from '../../law.js';
 import { everyExecution } from '../../oracle/enumerate.js';
@@ -38,7 +39,7 @@ function credit(model: Model, pieces: readonly Walk[], ends: object = { claim: '
     }));
   });
   const task = { name: 'a', points: 1, requirements: { model, ...ends } };
-  const { share, proposedShare } = partialCredit(steps, model, task, 0);
+  const { share, proposedShare } = runToEnd(partialCredit(steps, model, task, 0));
   const score = (share ?? proposedShare)!;
   expect(score).toBeGreaterThanOrEqual(0);
   expect(score).toBeLessThan(1);

@@ -52,10 +52,9 @@ export function* instanceOf(
 ): Work<ErrorInstance> {
   const replay = new Replay(proof, model, fault);
   for (const used of [...(fault.callers ?? []), fault.case].slice(1)) {
-    replay.enter(caseKey(used));
-    yield 0;
+    yield* replay.enter(caseKey(used));
   }
-  return replay.finish();
+  return yield* replay.finish();
 }
 
 class Replay {
@@ -82,8 +81,9 @@ class Replay {
   }
 
   /** Continues in the first use of a case. */
-  enter(key: string): void {
-    const call = this.#runUntil(({ applied }) => !!applied && caseKey(applied) === key).step!;
+  *enter(key: string): Work<void> {
+    const run = yield* this.#runUntil(({ applied }) => !!applied && caseKey(applied) === key);
+    const call = run.step!;
     this.#calls.push(call);
     this.#applied = call.applied!;
     this.#earlier = [...this.#earlier, ...deadAt(call)];
@@ -93,20 +93,21 @@ class Replay {
    * The kernel counts crashes only when a message changes. If too many have piled up before its
    * error, then that error is only a symptom, and the statement that went too far is reported.
    */
-  finish(): ErrorInstance {
-    const instance = this.#instance();
+  *finish(): Work<ErrorInstance> {
+    const instance = yield* this.#instance();
     const isSymptom = this.#overBudget?.unrestored || this.fault.code.startsWith('link.');
     return (isSymptom && this.#overBudget) || instance;
   }
 
-  #instance(): ErrorInstance {
+  *#instance(): Work<ErrorInstance> {
     const fault = this.#renamedFault();
     const { code, part } = fault;
     const common = { fault, calls: this.#calls, step: undefined };
-    if (code === 'proof.end' || code === 'claim.end') return { ...common, ...this.#wrongEnd() };
+    if (code === 'proof.end' || code === 'claim.end')
+      return { ...common, ...(yield* this.#wrongEnd()) };
     if (code === 'execution.too-many-crashes' && part === this.#applied.lemma)
       return { ...common, reached: this.#execution(this.#endOf(this.#applied, 'from')) };
-    const step = this.#runUntil(this.#isFalseStatement(fault)).step!;
+    const step = (yield* this.#runUntil(this.#isFalseStatement(fault))).step!;
     const reached = this.#execution(step.before);
     const instance = { ...common, fault: { ...fault, named: step.names }, step, reached };
     if (code === 'proof.start') {
@@ -123,8 +124,9 @@ class Replay {
       : { ...instance, next, unrestored: this.#forgotten(step) };
   }
 
-  #wrongEnd(): Omit<ErrorInstance, 'fault' | 'calls' | 'step'> {
-    const reached = this.#execution(this.#runUntil(() => false).failing);
+  *#wrongEnd(): Work<Omit<ErrorInstance, 'fault' | 'calls' | 'step'>> {
+    const { failing } = yield* this.#runUntil(() => false);
+    const reached = this.#execution(failing);
     const required = this.#applied.lemma
       ? this.#execution(this.#endOf(this.#applied, 'to'))
       : allPropose(this.model.n, 1);
@@ -155,20 +157,22 @@ class Replay {
       names.join() === named.join();
   }
 
-  #runUntil(isLast: (traced: TracedStatement) => boolean): {
+  *#runUntil(isLast: (traced: TracedStatement) => boolean): Work<{
     readonly step: TracedStatement | undefined;
     readonly failing: readonly Crash[];
-  } {
-    let step: TracedStatement | undefined;
+  }> {
     this.#isIdle = true;
-    const failing = new Body(this.proof, this.model, this.#applied, () => 0n).trace((traced) => {
+    const trace = new Body(this.proof, this.model, this.#applied, () => 0n).trace();
+    for (;;) {
+      const { done, value } = trace.next();
+      if (done) return { step: undefined, failing: value };
+
       this.#work += this.#applied.alive.length + 20;
       if (this.#work > MAX_WORK) throw new LimitReached();
-      if (isLast(traced)) step = traced;
-      else this.#pass(traced);
-      return step !== undefined;
-    });
-    return { step, failing };
+      if (isLast(value)) return { step: value, failing: value.after };
+      this.#pass(value);
+      yield 0;
+    }
   }
 
   /** Notes what a statement before the error does. */

@@ -2,6 +2,7 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { executionKey } from '../../../model/notation/same-execution.js';
 import { groupBy } from '../../../support/collections/groups.js';
+import type { Work } from '../../../support/work.js';
 import type { AnswerStep } from './answer-steps.js';
 import { type Snapshot, snapshotOf, stepsBetween } from './step-distance.js';
 import type { TaskEnd, TaskEnds } from './task-ends.js';
@@ -18,10 +19,16 @@ interface WrittenExecution {
 /** Executions that valid links connect, in any order and direction. */
 export type ValidStretch = readonly WrittenExecution[];
 
-function linkedExecutions(steps: readonly AnswerStep[], model: Model): readonly WrittenExecution[] {
+const EXECUTIONS_PER_YIELD = 256;
+
+function* linkedExecutions(
+  steps: readonly AnswerStep[],
+  model: Model,
+): Work<readonly WrittenExecution[]> {
   const written = new Map<string, WrittenExecution>();
   let before: WrittenExecution | undefined;
-  for (const { execution, isLinked } of steps) {
+  for (const [i, { execution, isLinked }] of steps.entries()) {
+    if (i % EXECUTIONS_PER_YIELD === 0) yield 0;
     if (execution === undefined) continue;
     const key = executionKey(execution, model.rounds);
     const here: WrittenExecution = written.get(key) ?? { execution, neighbours: new Set() };
@@ -35,8 +42,11 @@ function linkedExecutions(steps: readonly AnswerStep[], model: Model): readonly 
   return [...written.values()].filter((it) => it.neighbours.size > 0);
 }
 
-export function stretchesOf(steps: readonly AnswerStep[], model: Model): readonly ValidStretch[] {
-  const left = new Set(linkedExecutions(steps, model));
+export function* stretchesOf(
+  steps: readonly AnswerStep[],
+  model: Model,
+): Work<readonly ValidStretch[]> {
+  const left = new Set(yield* linkedExecutions(steps, model));
   const stretches: ValidStretch[] = [];
   for (const first of left) {
     const stretch = [first];
@@ -67,13 +77,17 @@ const MAX_STRETCHES = 200;
  * The gaps on the shortest way from the task's start to its end, by Dijkstra's algorithm. Moving
  * within a stretch is free, and a gap costs at least one step. Undefined past the limits.
  */
-export function gapsOf(
+export function* gapsOf(
   stretches: readonly ValidStretch[],
   task: TaskEnds,
-): readonly AnswerGap[] | undefined {
+): Work<readonly AnswerGap[] | undefined> {
   if (stretches.length > MAX_STRETCHES) return undefined;
   const budget = { comparisons: MAX_COMPARISONS };
-  const waiting = stretches.map((it) => measured(it, task));
+  const waiting: MeasuredStretch[] = [];
+  for (const stretch of stretches) {
+    waiting.push(measured(stretch, task));
+    yield 0;
+  }
   let best: readonly AnswerGap[] = [{ steps: task.steps }];
   while (waiting.length > 0) {
     const here = waiting.sort((a, b) => totalSteps(b.before) - totalSteps(a.before)).pop()!;
@@ -83,6 +97,7 @@ export function gapsOf(
       const limit = Math.min(totalSteps(next.before), totalSteps(best)) - totalSteps(here.before);
       const gap = smallestGap(here.layers, next.layers, limit, budget);
       if (gap) next.before = [...here.before, gap];
+      yield 0;
     }
   }
   return budget.comparisons < 0 ? undefined : best.filter((it) => it.steps > 0);

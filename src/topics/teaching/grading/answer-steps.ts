@@ -10,10 +10,13 @@ import { plainNotation } from '../../../proof/read/markup.js';
 import { readSteps } from '../../../proof/read/read.js';
 import type { StepConsumer } from '../../../proof/read/step.js';
 import { claimOf } from '../../../proof/requirements/requirements.js';
+import { bytesOf } from '../../../support/input/bytes.js';
 import type { Position } from '../../../support/input/diagnostic.js';
 import { editedLines } from '../../../support/input/fix.js';
-import { openInput } from '../../../support/input/input.js';
+import { type Input, openInput } from '../../../support/input/input.js';
 import type { Reading } from '../../../support/input/reading.js';
+import { withPauses } from '../../../support/work.js';
+import type { Attempt } from '../submissions/attempt.js';
 
 /** One execution of an answer, together with the link that leads to it. */
 export interface AnswerStep {
@@ -29,7 +32,7 @@ export interface AnswerStep {
 
 /** Reads a faulty chain to its end, including the lines whose witness is not filled in. */
 export async function answerSteps(
-  text: string,
+  { text, pause }: Pick<Attempt, 'text' | 'pause'>,
   model: Model,
   reading: Reading,
   needsWitnesses: boolean,
@@ -50,10 +53,11 @@ export async function answerSteps(
     continueAfterError: () => steps.push({ execution: undefined, isLinked: false }) > 0,
   };
   const lines = text.replace(/p\?/gi, '  ').split(/\r\n?|\n/);
-  const { starts: pieces, repeatsEnds } = await piecesIn(lines.join('\n'), model, reading);
+  const open = (edited: readonly string[]): Promise<Input> =>
+    openInput(withPauses(bytesOf(edited.join('\n')), pause), reading.withoutNotes());
+  const { starts: pieces, repeatsEnds } = await piecesIn(await open(lines), model, reading);
   const signs = [...pieces.values()].map((at) => ({ ...at, length: 0, text: '~ ' }));
-  const joined = editedLines(lines, signs).join('\n');
-  await readChain(await openInput(joined, reading.withoutNotes()), sink, model);
+  await readChain(await open(editedLines(lines, signs)), sink, model);
   const continuesChain = (i: number): boolean =>
     steps[i]?.isLinked === true &&
     !isSame(steps[i - 1]!.execution!, steps[i].execution!, model.rounds);
@@ -99,12 +103,9 @@ interface AnswerPieces {
   readonly repeatsEnds: boolean;
 }
 
-async function piecesIn(text: string, model: Model, reading: Reading): Promise<AnswerPieces> {
+async function piecesIn(text: Input, model: Model, reading: Reading): Promise<AnswerPieces> {
   const starts = new Map<number, Position>();
-  const { input, hasStatements } = await lookAhead(
-    await openInput(text, reading.withoutNotes()),
-    model,
-  );
+  const { input, hasStatements } = await lookAhead(text, model);
   if (hasStatements || reading.isStrict) return { starts, repeatsEnds: false };
   let repeatsEnds = false;
   let index = 0;

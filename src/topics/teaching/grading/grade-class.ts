@@ -1,7 +1,7 @@
 import { inParallel } from '../../../support/collections/parallel.js';
 import type { Reading } from '../../../support/input/reading.js';
 import { list } from '../../../support/text/list.js';
-import type { AsyncWork } from '../../../support/work.js';
+import type { AsyncWork, Pause } from '../../../support/work.js';
 import type { AlgorithmTester } from '../algorithms/candidate.js';
 import { gradeAlgorithm } from '../algorithms/grade-algorithm.js';
 import type { Seat } from '../class/seating.js';
@@ -31,6 +31,8 @@ export interface ClassSubmissions extends ClassFiles {
   readonly jobs?: number | undefined;
   /** Receives the number of students before the first one is graded. */
   readonly onSeated?: (students: number) => void;
+  /** Is awaited regularly while a long answer is marked, with the number graded so far. */
+  readonly onProgress?: (graded: number) => Promise<void>;
 }
 
 /**
@@ -46,6 +48,7 @@ export async function* gradeClass(
   const names = new PartNames(parts.map((it) => it.name));
   const students: StudentGrades[] = [];
   const { seats, warnings } = await seatsOf(submissions, assignment.title, names);
+  const pause: Pause = async () => submissions.onProgress?.(students.length);
   const gradeSeat = async ({
     files,
     mayHaveMore = false,
@@ -54,7 +57,7 @@ export async function* gradeClass(
     const variant = variants.length === 1 ? 0 : (seat.variant ?? 0) - 1;
     const sheet = variants[variant];
     const grade = (asked: readonly Part[]): Promise<readonly Grade[]> =>
-      gradeParts(files, asked, names, submissions);
+      gradeParts(files, asked, names, submissions, pause);
     const grades = sheet
       ? await reviewOtherEdition(await grade(sheet), assignment, variant, grade)
       : parts.map(unknownSheet);
@@ -95,11 +98,12 @@ async function gradeParts(
   parts: readonly Part[],
   names: PartNames,
   { reading, statedFirst, runTests }: ClassSubmissions,
+  pause: Pause,
 ): Promise<readonly Grade[]> {
   const written = parts.filter((part): part is TextPart => !isAlgorithmTask(part));
   const texts =
     written.length === parts.length ? files : files.filter(({ name }) => !SOURCE_FILE.test(name));
-  const task = { parts: written, names, reading, statedFirst };
+  const task = { parts: written, names, reading, statedFirst, pause };
   const read = written.length > 0 ? [...(await gradeStudent(texts, task))] : [];
   const grades: Grade[] = [];
   for (const part of parts)

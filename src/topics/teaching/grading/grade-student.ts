@@ -2,6 +2,7 @@ import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic
 import type { Reading } from '../../../support/input/reading.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
+import type { Pause } from '../../../support/work.js';
 import { type Attempt, isNewer, newest } from '../submissions/attempt.js';
 import { readFiles } from '../submissions/read-files.js';
 import { ALL_ANSWERS, type PartNames } from '../submissions/sections.js';
@@ -30,6 +31,7 @@ export interface StudentTask {
   readonly reading: () => Reading;
   /** The number of the first process, if the instructor has stated it. */
   readonly statedFirst: number | undefined;
+  readonly pause?: Pause | undefined;
 }
 
 /** Returns a grade for each part, in order, and then one for each answer that matches no part. */
@@ -44,7 +46,8 @@ export async function gradeStudent(
       status: 'open',
       faults: fixedFaults([read.diagnostic]),
     }));
-  const all = await assignParts(read.attempts, task);
+  const attempts = read.attempts.map((attempt) => ({ ...attempt, pause: task.pause }));
+  const all = await assignParts(attempts, task);
   const unmatched = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
   const fragments = all.filter((it) => it.mayBeFragment);
   const answered = new Map<TextPart, Grade>();

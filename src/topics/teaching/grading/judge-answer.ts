@@ -4,6 +4,10 @@ import { type ChainRequirements, claimOf } from '../../../proof/requirements/req
 import { needsStandardValidity } from '../../../report/chain/conclusion.js';
 import { openInput } from '../../../support/input/input.js';
 import type { Reading } from '../../../support/input/reading.js';
+import { withPauses } from '../../../support/work.js';
+import type { Attempt } from '../submissions/attempt.js';
+
+type AnswerBytes = Pick<Attempt, 'bytes' | 'pause'>;
 
 interface JudgingOptions {
   readonly reading: Reading;
@@ -18,14 +22,14 @@ export type AnswerJudgement = JudgedAnswer | { readonly status: 'standard-validi
 
 /** Checks a student's chain under the part's problem. */
 export async function judgeAnswer(
-  bytes: Uint8Array,
+  answer: AnswerBytes,
   requirements: ChainRequirements,
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement> {
-  const judged = await checkAnswer(bytes, reading, requirements, all);
+  const judged = await checkAnswer(answer, reading, requirements, all);
   if (judged.status !== 'rejected' || requirements.claim !== 'bound' || requirements.problem)
     return judged;
-  const result = await checkAnswer(bytes, reading, { ...requirements, claim: 'similar' }, false);
+  const result = await checkAnswer(answer, reading, { ...requirements, claim: 'similar' }, false);
   return 'verdict' in result && needsStandardValidity(result.verdict)
     ? { status: 'standard-validity' }
     : judged;
@@ -37,11 +41,11 @@ export async function judgeAnswer(
  * a rejected chain are not checked.
  */
 export async function judgeReversedAnswer(
-  bytes: Uint8Array,
+  answer: AnswerBytes,
   requirements: ChainRequirements,
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement | undefined> {
-  const judged = await checkAnswer(bytes, reading, { ...requirements, claim: 'similar' }, all);
+  const judged = await checkAnswer(answer, reading, { ...requirements, claim: 'similar' }, all);
   if (!('verdict' in judged)) return judged;
   const { model, start, end } = judged.verdict;
   if (claimOf(model, end, start) === 'bound') return judged;
@@ -59,7 +63,7 @@ export type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }> 
 
 /** The part chooses the problem and n, whichever ones the chain's header names. */
 async function checkAnswer(
-  bytes: Uint8Array,
+  answer: AnswerBytes,
   reading: Reading,
   requirements: ChainRequirements,
   all: boolean,
@@ -72,7 +76,8 @@ async function checkAnswer(
     isForwardsOnly: true,
   } as const;
   const check = async (processes?: number): Promise<JudgedAnswer> => {
-    const checked = await checkChain(await openInput([bytes], reading), { ...options, processes });
+    const input = await openInput(withPauses(answer.bytes, answer.pause), reading);
+    const checked = await checkChain(input, { ...options, processes });
     if (checked.status === 'sketch') throw new Error('a gap was not rejected');
     return checked;
   };

@@ -3,6 +3,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { formatExecution, formatNamed } from '../../../model/notation/notation.js';
 import { hasSameMessages, isSame } from '../../../model/notation/same-execution.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
+import type { Work } from '../../../support/work.js';
 import { gapsOf, stretchesOf, totalSteps, type ValidStretch } from './answer-gaps.js';
 import type { AnswerStep } from './answer-steps.js';
 import type { ChainTask } from './assignment.js';
@@ -40,34 +41,34 @@ const MAY_LACK_SIGN = {
  * @param first the number of the first process in the answer
  * @param completingEdit describes an edit that completes an answer with variables
  */
-export function partialCredit(
+export function* partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
   { requirements, formLinks }: ChainTask,
   first: number,
   completingEdit?: string,
-): ChainCredit {
+): Work<ChainCredit> {
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
   if (steps.some((it) => it.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
-  return creditForSteps(steps, model, requirements, first, completingEdit);
+  return yield* creditForSteps(steps, model, requirements, first, completingEdit);
 }
 
 /** Deducts the share of the task's steps that the valid links leave out, and at least one step. */
-function creditForSteps(
+function* creditForSteps(
   steps: readonly AnswerStep[],
   model: Model,
   requirements: ChainRequirements,
   first: number,
   completingEdit: string | undefined,
-): ChainCredit {
+): Work<ChainCredit> {
   // A typo in a line with variables breaks a link in each of its instances.
   const oneTypo = completingEdit && `one edit completes the proof (${completingEdit})`;
-  const stretches = stretchesOf(steps, model);
+  const stretches = yield* stretchesOf(steps, model);
   if (stretches.length === 0) return oneTypo ? openWithProposal(oneTypo, 0) : { share: 0 };
   const task = taskEnds(requirements, model);
-  const answerGaps = task && task.steps > 0 && gapsOf(stretches, task);
+  const answerGaps = task && task.steps > 0 && (yield* gapsOf(stretches, task));
   if (!task || !answerGaps) return { status: 'open', review: NOT_MEASURABLE };
   const missing = Math.max(1, totalSteps(answerGaps));
   const covered = (task.steps - missing) / task.steps;
@@ -91,7 +92,7 @@ function creditForSteps(
     return proposal('the chain may be a short proof with one slip');
   if (!fairnessTest(requirements, model, task)(missing))
     return proposal('in this task, the missing steps may not reflect the missing work');
-  if (!hasBothEnds && restsOnUnconnectedLinks(share, stretches, task))
+  if (!hasBothEnds && (yield* restsOnUnconnectedLinks(share, stretches, task)))
     return proposal('most of the points come from links that are connected to neither end');
   return { share, gaps };
 }
@@ -105,18 +106,18 @@ function openWithProposal(title: string, proposedShare: number): ChainCredit {
  * Whether an answer would lose most of its share without the stretches that reach neither end.
  * A single link can skip many steps, so a few scattered ones may earn more than a long chain.
  */
-function restsOnUnconnectedLinks(
+function* restsOnUnconnectedLinks(
   share: number,
   stretches: readonly ValidStretch[],
   task: TaskEnds,
-): boolean {
+): Work<boolean> {
   const connected = stretches.filter((stretch) =>
     stretch.some(({ execution }) => task.start.has(execution) || task.end.has(execution)),
   );
   // One such stretch is ordinary work, such as half of a proof with a slip in its first link.
   if (stretches.length - connected.length < 2) return false;
 
-  const gaps = gapsOf(connected, task);
+  const gaps = yield* gapsOf(connected, task);
   const missing = gaps ? totalSteps(gaps) : task.steps;
   const unconnectedShare = share - (task.steps - missing) / task.steps;
   // The margin keeps a rounding error from deciding a tie.

@@ -2,6 +2,7 @@ import { decodeHTML } from 'entities/decode';
 import { bytesOf, readableText } from '../../../support/input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Reading } from '../../../support/input/reading.js';
+import type { Pause } from '../../../support/work.js';
 import { decodeSavedText, notText } from '../class/decode-text.js';
 import { isWholeStatement, MAX_TEXT_LENGTH, type PartNames, sectionsOf } from './sections.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
@@ -29,6 +30,8 @@ export interface Attempt {
   readonly mayAnswerAnyPart?: boolean;
   /** Notes on how the text was interpreted. */
   readonly notes: readonly string[];
+  /** Awaited regularly during marking, which takes seconds for a long chain. */
+  readonly pause?: Pause | undefined;
 }
 
 /** Reads a file. A file named after a part is split only if it contains several answers. */

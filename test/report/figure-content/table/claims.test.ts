@@ -377,7 +377,7 @@ slowTest.each([
   ...largest([6, 4, 4], [10, 2, 2]),
 ] as const)('every claim in the argument for n=%i, f=%i and %i rounds is true', (n, f, rounds) => {
   const { whole, all } = proofOf({ n, f, rounds });
-  const table = argumentPicture(planOf(whole)!, {});
+  const table = argumentPicture(runToEnd(planOf(whole))!, {});
   expectTrueCells(table, all);
   for (const cell of table.rows.flatMap((it) => it.cells))
     if (cell.step?.shown.match(/^(restore|undo)/))
@@ -458,7 +458,9 @@ slowLaw([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
   (isLevels, choice) => {
     const { whole } = PROOFS[0]!;
     const draw = (options: ProofTableOptions) =>
-      isLevels ? levelsPicture(whole.deepest, options) : argumentPicture(planOf(whole)!, options);
+      isLevels
+        ? levelsPicture(whole.deepest, options)
+        : argumentPicture(runToEnd(planOf(whole))!, options);
     let hidden = '';
     const chooseBlanks = ({ steps }: Excerpt) => {
       const { execution, index } = steps[choice % steps.length]!;

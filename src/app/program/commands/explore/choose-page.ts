@@ -1,3 +1,4 @@
+import { buildPage } from '../../../../commands/explore/build-page.js';
 import { pageFacts } from '../../../../commands/explore/facts.js';
 import { proofPage } from '../../../../commands/explore/proof-page.js';
 import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
@@ -7,7 +8,6 @@ import { assertNoOutputAmong } from '../../../../commands/framework/input/joined
 import { failedAnswer } from '../../../../commands/framework/output/failed-answer.js';
 import type { AlgorithmModelOptions, OrByzantine } from '../../../../commands/model/model-of.js';
 import { findProof, proofIn } from '../../../../commands/proof/find-proof.js';
-import { explorerPage } from '../../../../explorer/html.js';
 import { isAdversary } from '../../../../model/failures/adversary.js';
 import type { Answer } from '../../../../report/answer.js';
 import { shellWord } from '../../../../support/text/shell.js';
@@ -69,7 +69,8 @@ async function pageOfProof(
       ...(await exploreInTerminal(context, subject, { step: options.step, file })),
     };
   }
-  return { ...outcome, page: explorerPage(subject, await context.pageAssets(), { source }) };
+  const page = await buildPage(context, subject, await context.pageAssets(), { source });
+  return { ...outcome, page };
 }
 
 /** @throws CommandError unless these paths can be the vector-clock logs of one run */
@@ -135,7 +136,7 @@ async function pageOfRun(
 ): Promise<Answer> {
   context.assertApplicable('otherPage');
   const subject = await (await import('./run-subject.js')).runSubject(context, files, options);
-  const page = explorerPage(subject, await context.pageAssets());
+  const page = await buildPage(context, subject, await context.pageAssets());
   return { outcome: 'holds', page, facts: () => pageFacts(subject) };
 }
 

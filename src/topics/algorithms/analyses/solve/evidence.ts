@@ -14,7 +14,7 @@ import { textbookProof } from '../../../../proof/lemmas/textbook.js';
 import { type Chain, stepsFrom } from '../../../../similarity/chain/chain.js';
 import type { DecisionTable } from '../../../../similarity/problem-search/search.js';
 import { bytesOf } from '../../../../support/input/bytes.js';
-import type { AsyncWork, Work } from '../../../../support/work.js';
+import { type AsyncWork, scaleProgress, type Work } from '../../../../support/work.js';
 import { bundled } from '../../algorithm/bundled/bundled.js';
 import type { SearchLimits } from '../../engine/search/extent.js';
 import type { Proven } from '../plan/refutation.js';
@@ -104,7 +104,9 @@ export function* provenBundled(
   name: string,
   limits: SearchLimits,
 ): Work<Possibility | FailedProof> {
-  const proven = yield* refuteInSteps(bundled.get(name)!, requestFor(model), undefined, limits);
+  const work = refuteInSteps(bundled.get(name)!, requestFor(model), undefined, limits);
+  // The number of states stands still for a whole round, so only the time is worth showing.
+  const proven = yield* scaleProgress(work, 0, 0);
   if (proven.kind === 'refuted') return 'refuted';
   if (proven.kind !== 'proven' || proven.assumptions?.length) return 'unchecked';
   return { kind: 'possible', rounds: model.rounds, bundled: name, proven };

@@ -1,8 +1,8 @@
+import { buildPage } from '../../../../commands/explore/build-page.js';
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import type { AlgorithmModelOptions } from '../../../../commands/model/model-of.js';
 import { parseArgument } from '../../../../commands/options/execution.js';
-import { explorerPage } from '../../../../explorer/html.js';
 import { generatedChainSubject } from '../../../../explorer/subject/generated-chain.js';
 import type { Execution } from '../../../../kernel/model/execution.js';
 import type { Model } from '../../../../kernel/model/model.js';
@@ -103,7 +103,7 @@ async function pageOf(
   if (error) {
     if (chain === undefined) throw error;
     await context.note(`The page shows only the chain, because ${error.message}.\n`);
-    return explorerPage(chain, assets);
+    return buildPage(context, chain, assets);
   }
   const [coin, demands] = [foundCoin ?? options.coin, settingFrom(options)];
   const { timeout, python, title } = options;
@@ -121,8 +121,8 @@ async function pageOf(
     preface,
     title,
   };
-  const page = (data: AlgorithmSubject, worker: string): string =>
-    explorerPage(chain, assets, { front: { script: assets.algorithm, worker, data } });
+  const page = (data: AlgorithmSubject, worker: string): Promise<string> =>
+    buildPage(context, chain, assets, { front: { script: assets.algorithm, worker, data } });
   const code = pageCode(reference, context.files.directory);
   if ('modules' in code) return page({ ...subject, ...code }, assets.algorithmWorker);
   const { rounds } = model;

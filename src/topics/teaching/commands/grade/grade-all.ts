@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { needsShell } from '../../../../commands/framework/host/host.js';
-import { perform } from '../../../../commands/framework/host/perform.js';
+import { perform, Supervisor } from '../../../../commands/framework/host/perform.js';
 import type { Names } from '../../../../support/text/names.js';
 import { type Assignment, isAlgorithmTask } from '../../grading/assignment.js';
 import type { Gradebook } from '../../grading/grade.js';
@@ -34,8 +34,19 @@ export async function gradeAll(
   const onSeated = (students: number): void => {
     task.total = students;
   };
-  const grade = (more?: Partial<ClassSubmissions>): Promise<Gradebook> =>
-    perform(context, task, gradeClass(assignment, { ...submissions, onSeated, ...more }));
+  const grade = async (more?: Partial<ClassSubmissions>): Promise<Gradebook> => {
+    // `gradeClass` yields only between students, so this updates the same line during an answer.
+    const supervisor = new Supervisor(context, task);
+    const onProgress = async (graded: number): Promise<void> => {
+      if (supervisor.isDue) await supervisor.checkIn(graded);
+    };
+    try {
+      const work = gradeClass(assignment, { ...submissions, onSeated, onProgress, ...more });
+      return await perform(context, task, work);
+    } finally {
+      await supervisor.end();
+    }
+  };
   const algorithms = assignment.parts.filter(isAlgorithmTask);
   if (algorithms.length === 0) return grade();
   if (!trust)

@@ -3,7 +3,7 @@ import { isRunning } from '../../../../../model/failures/fate.js';
 import { IntList } from '../../../../../support/collections/int-list.js';
 import { Rows, sortDescending } from '../../../../../support/collections/rows.js';
 import { Misbehaviour } from '../../../algorithm/misbehaviour.js';
-import { COST } from '../../runtime/work-meter.js';
+import { COST, SECOND_OF_WORK } from '../../runtime/work-meter.js';
 import type { StepTables } from '../tables/step-tables.js';
 import {
   localOf,
@@ -23,6 +23,9 @@ const LEFT_OUT = -2;
 
 /** Nodes between two yields. */
 const NODES_PER_YIELD = 256;
+
+/** Yields come sooner after this much work, because one node can have thousands of members. */
+const WORK_PER_YIELD = SECOND_OF_WORK / 4;
 
 /**
  * The second half of a round of the exhaustive search: the set of members (`members.ts`) that one
@@ -100,13 +103,18 @@ export class Receivers {
     const pending = this.#pending;
     this.#pending = [];
     if (this.#tables.isBatched) yield* this.#announce(pending);
+    const { meter } = this.#tables;
+    let spentAtYield = meter.spent;
     for (let i = 0, count = 1; i < pending.length; count++) {
       const node = pending[i++]!;
       const end = i + 1 + pending[i++]!;
       let answer = i === end ? this.#answerLeaf(node) : this.answerOf(pending[i++]!);
       while (i < end) answer = this.#sets.union(answer, this.answerOf(pending[i++]!));
       this.#answers.set(node, answer);
-      if (count % NODES_PER_YIELD === 0) yield;
+      if (count % NODES_PER_YIELD === 0 || meter.spent - spentAtYield > WORK_PER_YIELD) {
+        yield;
+        spentAtYield = meter.spent;
+      }
     }
   }
 
