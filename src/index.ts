@@ -1,5 +1,13 @@
 /**
- * Five functions do what the main commands do: `view`, `similar`, `generate`, `check` and `draw`.
+ * Six functions do what the main commands do:
+ *
+ * - `view` returns what a process sees in an execution.
+ * - `similar` decides ~ and ≈ for two executions.
+ * - `generate` builds the chain that proves the lower bound.
+ * - `check` says whether a proof is right so far, and what remains.
+ * - `verify` says whether it is a finished proof of the whole bound.
+ * - `draw` returns a figure.
+ *
  * The other exports are the parts that most programs need besides. The rest is in the entry points
  * `sameview/kernel`, `/chain`, `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
  *
@@ -10,6 +18,7 @@
  */
 
 export * from './app/library/portable.js';
+export { check, draw, generate, similar, verify, view } from './app/library/portable.js';
 export type { Algorithm } from './topics/algorithms/algorithm/algorithm.js';
 export type { Refutation } from './topics/algorithms/analyses/plan/refutation.js';
 export { playStory } from './topics/replication/story/play-story.js';

@@ -16,7 +16,7 @@ test('a program for 1.10.0 adds its own steps to those from stepAt', () => {
   expect([steps.length, mapped.length]).toEqual([3, 3]);
 });
 
-test('a program for 1.11.0 reads the name as a string, and mixes steps with those of a loop', () => {
+test('a program for 1.11.0 reads the name as a string, and mixes in a loop’s steps', () => {
   const { name, witness } = stepAt(chain, 1n);
   const names: string[] = [name, stepAt(chain, 1n).name.trim()];
   const named: { readonly name: string } = stepAt(chain, 1n);

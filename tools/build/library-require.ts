@@ -3,7 +3,7 @@ import type { Plugin } from 'esbuild';
 
 /*
  * A bundler either misses what `createRequire` loads, or tries to bundle every file that it names,
- * such as the Python driver. So the library shows a bundler only what the five functions need: the
+ * such as the Python driver. So the library shows a bundler only what the six functions need: the
  * version as a constant, and Ajv through a CommonJS file, which still loads it on demand.
  */
 

@@ -23,7 +23,7 @@ export type GivenProof =
     }[]
   | { readonly model: object; readonly executions: readonly object[] };
 
-/** What `check` or `draw` works on. The argument `-` stands for `text`. */
+/** What `check`, `verify` or `draw` works on. The argument `-` stands for `text`. */
 export interface CommandInput {
   readonly operands: readonly string[];
   readonly text: Chunks;
@@ -50,7 +50,7 @@ const MAX_WRITTEN_LINKS = 10n ** 8n;
 
 /** @throws CommandError for a chain that is too long to write out */
 export function proofInput(
-  name: 'check' | 'draw',
+  name: 'check' | 'verify' | 'draw',
   proof: GivenProof,
   settings: object,
 ): CommandInput {

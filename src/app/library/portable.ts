@@ -1,10 +1,12 @@
 /* The exports of `sameview` that need no Node. In a browser, they are the whole module. */
 
-export { type CheckResult, type CheckSettings, check } from './check.js';
+export { type CheckSettings, check } from './check.js';
+export type { CheckResult } from './check-result.js';
 export { draw } from './draw.js';
 export type { DrawSettings } from './draw-settings.js';
 export { type GenerateSettings, generate } from './generate.js';
 export { type SimilarResult, type SimilarSettings, similar } from './similar.js';
+export { type VerifySettings, verify } from './verify.js';
 export { view } from './view.js';
 
 // Their shared types, and the parts from which they are built.

@@ -1,6 +1,6 @@
 import type { AgreementProblem, Failures } from '../../kernel/model/model.js';
 
-/** The options that all five functions share. A `Model` is a valid value. */
+/** The options that all six functions share. A `Model` is a valid value. */
 export interface ModelSettings {
   /** The number of processes. A name such as α_1^0 needs it, unless a proof states it. */
   readonly n?: number | undefined;
@@ -8,7 +8,7 @@ export interface ModelSettings {
   readonly f?: number | undefined;
   /** The default is f. */
   readonly rounds?: number | undefined;
-  /** The default is `crash`. Only `check` and `draw` take `byzantine`. */
+  /** The default is `crash`. Only `check`, `verify` and `draw` take `byzantine`. */
   readonly failures?: Failures | 'clean-crash' | 'byzantine' | undefined;
   /** The number of possible inputs. The default is 2. */
   readonly values?: number | undefined;
@@ -31,7 +31,7 @@ export interface ModelSettings {
 
 /**
  * The settings `S` as a function takes them. A process may be written as `'p1'`, and `values` may
- * be `false` for `draw`, so that one object can be passed to all five functions.
+ * be `false` for `draw`, so that one object can be passed to all six functions.
  */
 export type SharedSettings<S> = Omit<S, 'values' | 'process' | 'highlight'> & {
   readonly values?: number | boolean | undefined;

@@ -1,23 +1,14 @@
 import type { Answer } from '../../report/answer.js';
 import { verifyAnswer } from '../../report/chain/verify-answer.js';
-import { checkProof } from '../check/check-proofs.js';
 import { attemptEach, errorVerdict, isInputError } from '../check/inputs/input-errors.js';
 import { listInputs } from '../check/inputs/list-inputs.js';
 import { VERIFY_INPUTS } from '../check/inputs/policy.js';
 import { uncheckedAmong, withUnchecked } from '../check/inputs/unchecked-files.js';
-import { CHECK_OPTIONS } from '../check/option-table.js';
-import { type CheckRequest, requestOf } from '../check/request.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
 import { commandLine } from '../framework/command-line.js';
-import type { ParsedOptions } from '../framework/declare/option-spec.js';
 import type { Context } from '../framework/host/context.js';
 import { impliedProcesses } from '../model/model-of.js';
-import type { QuestionOptions } from '../model/question.js';
-import { findProof } from '../proof/find-proof.js';
-import { withDirectivesExplained } from './directives.js';
-import type { VERIFY_OPTIONS } from './option-table.js';
-
-type VerifyOptions = ParsedOptions<typeof VERIFY_OPTIONS> & QuestionOptions;
+import { type VerifyOptions, verifyProof, wholeBoundRequest } from './verify-proof.js';
 
 /**
  * The command `verify`, which is `check` with the whole bound as its requirement.
@@ -73,16 +64,4 @@ function missingSize({ processes, faulty }: VerifyOptions): readonly string[] {
     ...(processes === undefined ? ['-n', String(impliedProcesses(faulty ?? 1))] : []),
     ...(faulty === undefined ? ['-f', '1'] : []),
   ];
-}
-
-function wholeBoundRequest(options: VerifyOptions): CheckRequest {
-  const checkpoint = CHECK_OPTIONS.checkpoint.default;
-  const request = requestOf({ ...options, checkpoint, claim: 'bound' });
-  return { ...request, requirement: { ...request.requirement, isWholeBound: true } };
-}
-
-async function verifyProof(context: Context, path: string, request: CheckRequest): Promise<Answer> {
-  const proof = await findProof(context, 'check', path, request.requirement);
-  const answer = await checkProof(context, proof, request);
-  return proof.file ? withDirectivesExplained(context, proof.file, answer) : answer;
 }

@@ -53,7 +53,7 @@ export class TextWriter extends ByteWriter {
 
   /**
    * Each lemma that begins here gets a comment line, and the step's own title is written next to
-   * the execution, with its textbook name if it has one. `LabelReader` puts the name together again.
+   * the execution, with its textbook name if it has one. `LabelReader` reads the outline back.
    */
   outlined(
     execution: Execution,

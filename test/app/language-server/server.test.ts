@@ -125,6 +125,12 @@ slowTest('applying the quick fixes for wrong witnesses makes every link valid', 
   await editor.close();
 });
 
+test('a finished chain from all 1 to all 0 has no diagnostics', async () => {
+  const editor = await Editor.open('answer.chain');
+  expect(await editor.write('sameview/chain 1\nn=2 f=0\n11 ~ 10 ~ 00\n')).toEqual([]);
+  await editor.close();
+});
+
 test('an unfinished chain has its goals at its end, and code actions finish it', async () => {
   const editor = await Editor.open('answer.chain');
   let document = TextDocument.create(editor.uri, 'chain', 0, HEAD);

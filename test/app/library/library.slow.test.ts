@@ -16,7 +16,7 @@ test('"sameview" exports at most 60 non-deprecated names, and each is used in an
       return names.split(',').map((name) => name.replace('type ', '').trim());
     }),
   );
-  // The types of the five functions' options and results are inferred, so they are only listed.
+  // The types of the six functions' options and results are inferred, so they are only listed.
   const [types] = /^The options have the types.*?\n\n/ms.exec(page)!;
   for (const name of types.match(/\w+(?=`)/g)!) imported.add(name);
   const names = root.current;

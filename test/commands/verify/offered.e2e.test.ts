@@ -13,13 +13,13 @@ shareScenarioWorker();
 const folder = sharedFolder();
 const UNFINISHED = 'sameview/chain 1\nn=3 f=1\n000\n~p1 000 p0@1-p2\n';
 
-test('the hint for an unfinished chain names verify, or an option in the library', async () => {
+test('the hint for an unfinished chain names verify, as a command or a function', async () => {
   const { stderr } = await sameview('check -', { stdin: UNFINISHED });
   expect(stderr).toContain('use "sameview verify" to make this an error');
 
   const { warnings } = await check(UNFINISHED);
   expect(warnings.map(({ hint }) => hint)).toEqual([
-    "add claim: 'bound' to make this an error, or add claim: 'similar' if it is intended",
+    "call verify to make this an error, or add claim: 'similar' if it is intended",
   ]);
 });
 

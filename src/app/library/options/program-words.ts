@@ -28,9 +28,8 @@ export function rethrow(error: unknown): never {
 
 /** A quotation is a command line or the user's text. */
 function translated(words: string): string {
-  // The library has no function `verify`.
-  const withFlags = words.replace('use "sameview verify"', 'add --claim bound');
-  const parts = withFlags.split(/("[^"]*"|sameview [a-z]+ .*)/);
+  const withCalls = words.replace(/\buse "sameview (check|verify)"/g, 'call $1');
+  const parts = withCalls.split(/("[^"]*"|sameview [a-z]+ .*)/);
   return parts.map((it, i) => (i % 2 === 0 ? it.replace(FLAG, property) : it)).join('');
 }
 

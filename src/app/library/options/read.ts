@@ -13,7 +13,7 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import { quote } from '../../../support/text/json.js';
 import { type FunctionName, isStrict, longFlag, MODEL_OPTIONS, TABLES } from './tables.js';
 
-/* The one place in which the five functions' options are validated. */
+/* The one place in which the six functions' options are validated. */
 
 /** The options that a program has given, by their names in a function's table. */
 export type NamedValues = Readonly<Record<string, unknown>>;

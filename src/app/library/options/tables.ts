@@ -10,6 +10,7 @@ import {
 } from '../../../commands/options/specs/model.js';
 import { formatsAmong } from '../../../commands/options/specs/output.js';
 import { PROBLEM_OPTIONS } from '../../../commands/options/specs/problem.js';
+import { VERIFY_OPTIONS } from '../../../commands/verify/option-table.js';
 import { FAILURES } from '../../../model/failures/failure-kinds.js';
 import type { DrawSettings } from '../draw-settings.js';
 
@@ -26,7 +27,7 @@ type Forgotten = Exclude<
   keyof DrawSettings | 'strategy' | 'output' | 'noCaption' | 'noValues'
 >;
 
-/** The options of each of the five functions. */
+/** The options of each of the six functions. */
 export const TABLES = {
   view: { ...MODEL_OPTIONS, first: FIRST },
   similar: { ...MODEL_OPTIONS, first: FIRST },
@@ -37,6 +38,7 @@ export const TABLES = {
     strategy: strategies('shortest'),
   },
   check: CHECK_OPTIONS,
+  verify: VERIFY_OPTIONS,
   draw: {
     ...(DRAW_OPTIONS satisfies Partial<Record<Forgotten, 'Add it to DrawSettings'>>),
     format: {
@@ -54,6 +56,7 @@ export const UNPARSED: Readonly<Record<FunctionName, readonly string[]>> = {
   similar: ['process'],
   generate: ['between'],
   check: ['strict', 'json', 'verbose', 'force'],
+  verify: ['strict'],
   draw: ['strict', 'force'],
 };
 
@@ -62,7 +65,7 @@ export function longFlag({ flags }: OptionSpec): string {
   return /--[\w-]+/.exec(flags)![0];
 }
 
-/** These two have always rejected an unknown option, while the others ignore it. */
+/** These reject an unknown option, while the others ignore it. */
 export function isStrict(name: FunctionName): boolean {
-  return name === 'check' || name === 'draw';
+  return name === 'check' || name === 'verify' || name === 'draw';
 }

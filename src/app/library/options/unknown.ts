@@ -11,7 +11,7 @@ const FUNCTIONS = Object.keys(TABLES) as readonly FunctionName[];
 const DEFAULTS = { failures: 'crash', values: 2, first: 0, strategy: 'textbook', uniform: false };
 
 /**
- * A key that none of the five functions has must not silently change the question.
+ * A key that none of the six functions has must not silently change the question.
  * @param model the model that has been used, if it is known
  * @throws CommandError for a misspelled option whose value is not in effect
  */

@@ -1,0 +1,115 @@
+import type { CheckedProofs } from '../../commands/check/checkers.js';
+import type { CheckOptions } from '../../commands/check/request.js';
+import { CommandError } from '../../commands/framework/command-error.js';
+import type { Context } from '../../commands/framework/host/context.js';
+import type { CheckReport, CheckVerdict } from '../../report/chain/check-report.js';
+import { isIncomplete } from '../../support/input/code-kinds.js';
+import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
+import { jsonDocument } from '../../support/text/json.js';
+import { type CommandInput, type GivenProof, proofInput } from './given-proof.js';
+import { memoryContext } from './memory-context.js';
+import { inProgramWords } from './options/program-words.js';
+import { optionRulesOf, parsedOptions } from './options/read.js';
+import { assertKnownOptions } from './options/unknown.js';
+
+/** The verdict on a proof. Apart from `provesBound`, these are the fields of `check --json`. */
+export interface CheckResult extends CheckVerdict {
+  /** Whether this proves the lower bound for `model`. Always false with the claim `similar`. */
+  readonly provesBound: boolean;
+  /**
+   * Whether `sameview verify` would pass it, which also takes the bound's number of rounds. `check`
+   * always sets it. It is optional so that a program's own `CheckResult` values need not have it.
+   */
+  readonly verified?: boolean;
+  /** Has an entry if the proof is unfinished or has too few rounds, unless that was asked for. */
+  readonly warnings: readonly Diagnostic[];
+  /** The corrections and guesses that were made while reading the text. */
+  readonly notes: readonly { readonly at: Position; readonly message: string }[];
+  /**
+   * For a range, the verdict for each size. The other fields are then those of the first size with
+   * the worst verdict or, if every size is proven, of the last one.
+   */
+  readonly files?: readonly (CheckVerdict & Pick<CheckResult, 'provesBound'>)[];
+}
+
+type CheckerName = 'check' | 'verify';
+
+/** Calls the function of the command. */
+type CommandCall = (
+  context: Context,
+  input: CommandInput,
+  options: CheckOptions,
+) => Promise<CheckedProofs>;
+
+/** Runs `check` or `verify` on a program's proof. Bad input gets a verdict too. */
+export async function resultOf(
+  name: CheckerName,
+  proof: GivenProof,
+  settings: { readonly strict?: boolean | undefined },
+  call: CommandCall,
+): Promise<CheckResult & { readonly verified: boolean }> {
+  try {
+    return await checked(name, proof, settings, call);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    const diagnostic = inProgramWords(error.diagnostic);
+    const verdict = isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid';
+    return {
+      verdict,
+      verified: false,
+      provesBound: false,
+      diagnostics: [diagnostic],
+      warnings: [],
+      notes: [],
+    };
+  }
+}
+
+async function checked(
+  name: CheckerName,
+  proof: GivenProof,
+  settings: { readonly strict?: boolean | undefined },
+  call: CommandCall,
+): Promise<CheckResult & { readonly verified: boolean }> {
+  const input = proofInput(name, proof, settings);
+  // The input has only the function's own options, and `check` has all those of `verify`.
+  const parsed = { ...parsedOptions('check', input.options), strict: settings.strict || undefined };
+  const context = memoryContext(input, settings, optionRulesOf('check', parsed));
+  let verdicts: readonly CheckVerdict[] = [];
+  try {
+    const { reports, warnings = [] } = await call(context, input, parsed);
+    verdicts = reports.map(verdictOf);
+    const [worst] = WORST_FIRST.flatMap((verdict) =>
+      verdicts.filter((it) => it.verdict === verdict && !provesBound(it)),
+    );
+    return {
+      ...(worst ?? verdicts.at(-1)!),
+      ...(verdicts.length > 1 && {
+        files: verdicts.map((it) => ({ ...it, provesBound: provesBound(it) })),
+      }),
+      verified: verdicts.every(({ verified }) => verified),
+      provesBound: verdicts.every(provesBound),
+      // The program that built a chain has chosen its rounds.
+      warnings: warnings
+        .filter(({ code }) => !Object(proof).derivation || code !== 'claim.few-rounds')
+        .map(inProgramWords),
+      notes: context.notes(),
+    };
+  } finally {
+    // Only now is it known whether a misspelled option agrees with the proof's own model.
+    assertKnownOptions(name, settings, verdicts.length === 1 ? verdicts[0]!.model : undefined);
+  }
+}
+
+const WORST_FIRST = ['invalid', 'rejected', 'incomplete', 'sketch', 'accepted'] as const;
+
+function provesBound({ verdict, claim }: CheckVerdict): boolean {
+  return verdict === 'accepted' && claim !== 'similar';
+}
+
+/** Copies a report, so that it has plain data and no undefined fields, as in `check --json`. */
+function verdictOf({ file: _, ...report }: CheckReport): CheckVerdict {
+  return JSON.parse(
+    jsonDocument({ ...report, diagnostics: report.diagnostics.map(inProgramWords) }),
+  );
+}
