@@ -30,12 +30,15 @@ const NAME = new RegExp(
   String.raw`^\\?(?:(α|alpha|a)|β|beta|b)(?:_(${INDEX}))?\^(${INDEX})(?:_(${INDEX}))?$`,
 );
 
+/** Rules out most other texts quickly, because normalising them takes long. */
+const NAME_START = /^[\s{}$\\]*(?:[ab]|[^\0-\x7f])/;
+
 /** No name is longer, even with the spaces that take the place of markup. */
 const MAX_LENGTH = 200;
 
 /** Reads a name such as `α_1^2`, `alpha_1^2`, `a_1^2`, `\alpha^{i+1}_{n-1}` or `α₁²`. */
 export function parseTextbookName(text: string): TextbookName | undefined {
-  if (text.trim().length > MAX_LENGTH) return undefined;
+  if (!NAME_START.test(text) || text.trim().length > MAX_LENGTH) return undefined;
   const [, alpha, before, i, after] = NAME.exec(plainName(text)) ?? [];
   if (i === undefined || (before && after)) return undefined;
   return { letter: alpha ? 'α' : 'β', i, j: before ?? after };

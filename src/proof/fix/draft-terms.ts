@@ -86,7 +86,11 @@ class TermGrammar extends ChainGrammar<true, ChainBody<true>> {
 
 function draftTerm(term: LineTerm, line: TextLine): DraftTerm {
   const { sign, signAt, signEnd, witness, text, textAt } = term;
-  const located = (token: NotationToken): DraftToken => ({ ...token, ...spanIn(line, token) });
+  const located = (token: NotationToken): DraftToken => {
+    // Spreading both objects instead would take much longer.
+    const { line: number, from, to, typed } = spanIn(line, token);
+    return { kind: token.kind, text: token.text, line: number, from, to, typed };
+  };
   const tokens = sign === 'for' ? [] : [...patternTokens(text, textAt)];
   if (sign === 'for') parseClause(text, textAt, tokens);
   const written = line.text.slice(signAt, signEnd);
@@ -107,7 +111,8 @@ function draftTerm(term: LineTerm, line: TextLine): DraftTerm {
 
 /** The typed characters from which a part of a line in plain notation comes. */
 function spanIn(plain: TextLine, span: TextSpan): DraftSpan {
-  const { line, typed, ...first } = typedSpan(plain, span.from);
+  const first = typedSpan(plain, span.from);
+  const { line, typed } = first;
   const last = typedSpan(plain, span.to - 1);
   const end = last.line === line ? Math.max(first.to, last.to) : typed.length;
   // The closing brace of `p_{1}` has no character of its own in plain notation.

@@ -53,8 +53,11 @@ interface RewrittenLine {
   readonly notes: readonly Parameters<Note>[];
 }
 
-/** A line is rewritten to see whether it is wrapped, to parse it, and to try each fix. */
-const REWRITTEN = new BoundedCache<string, RewrittenLine>(512);
+/**
+ * A line is rewritten to see whether it is wrapped, to parse it, and to try each fix. The cache
+ * holds all lines of the longest text for which a fix is sought, and their edited versions.
+ */
+const REWRITTEN = new BoundedCache<string, RewrittenLine>(4096);
 
 function withoutMarkup(text: string, note: Note): EditedText {
   if (UNMARKED.test(text)) return new EditedText(text);

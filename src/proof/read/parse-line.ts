@@ -58,16 +58,16 @@ function* parseTerms(line: TextLine, context: LineContext): Generator<ParsedTerm
     const isLast = term.textAt + term.text.length >= line.text.length;
     const fault =
       count === context.count &&
-      startFault(term, line, {
-        ...context,
-        needsNoSign: needsNoSign(value, isLast, line, context),
-      });
+      startFault(term, line, context, needsNoSign(value, isLast, line, context));
     const mayStartPiece = count > 0 && value.kind !== 'invalid';
     if (fault) return yield mayStartPiece ? { ...fault, startsPiece: true } : fault;
     if (value.kind === 'invalid')
-      return yield notationFault(value.fault, term, line, { ...context, count });
+      return yield notationFault(value.fault, term, line, context, count);
     const witness = term.witness === undefined ? undefined : new IndexSum(term.witness);
-    yield { ...term, witness, line, value, comment: isLast ? line.comment : undefined };
+    // Spreading the term instead would make parsing much slower.
+    const { sign, signAt, signEnd, text, textAt, isLeading } = term;
+    const comment = isLast ? line.comment : undefined;
+    yield { sign, signAt, signEnd, text, textAt, isLeading, witness, line, value, comment };
     count++;
   }
 }
@@ -113,7 +113,8 @@ function valueIn(
 function startFault(
   { sign, witness }: LineTerm,
   line: TextLine,
-  { count, needsNoSign, isPlain, isTrial }: LineContext & { readonly needsNoSign: boolean },
+  { count, isPlain, isTrial }: LineContext,
+  needsNoSign: boolean,
 ): Invalid | undefined {
   const { text, indent } = line;
   if (count > 0 && (sign || needsNoSign)) return undefined;
@@ -136,7 +137,8 @@ function notationFault(
   fault: TermFault,
   term: LineTerm,
   line: TextLine,
-  { model, first, count: index, isPlain, isTrial }: LineContext,
+  { model, first, isPlain, isTrial }: LineContext,
+  index: number,
 ): Unreadable {
   if (isTrial && 'expected' in fault) return UNEXPLAINED;
   const limit = 'expected' in fault && indexLimitIn(term);

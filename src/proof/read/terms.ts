@@ -21,7 +21,7 @@ export interface LineTerm {
   readonly text: string;
   readonly textAt: number;
   /** Set for a clause that comes before its statement, as in `for all k: A_k ~ B_k`. */
-  readonly isLeading?: true;
+  readonly isLeading?: true | undefined;
 }
 
 /** A term of a line, and what its text stands for. */
@@ -77,7 +77,9 @@ function* stepsOf(line: string): Generator<LineTerm> {
   const termUpTo = (end: number): LineTerm => {
     const text = line.slice(head.signEnd, end);
     const indent = text.search(/[^ \t]|$/);
-    return { ...head, text: text.slice(indent).trimEnd(), textAt: head.signEnd + indent };
+    const { sign, signAt, signEnd, witness } = head;
+    const textAt = signEnd + indent;
+    return { sign, signAt, signEnd, witness, text: text.slice(indent).trimEnd(), textAt };
   };
   for (const match of line.matchAll(SIGN)) {
     const { 0: whole, 1: sign = whole, 2: number, 3: sum, 4: variable, index: signAt } = match;

@@ -146,19 +146,20 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   /** Parses a line as it is, or else without its markup. */
   #parseLeniently(line: TextLine, body: Body): Iterable<ParsedTerm> | Unreadable {
     const { count, mayStandAlone, definitions } = body;
-    const context = { model: definitions.model, first: definitions.first, count, mayStandAlone };
+    const { model, first } = definitions;
+    const parse = (text: TextLine, { isTrial = false, isPlain = false } = {}) =>
+      parseLine(this.#withF(text), { model, first, count, mayStandAlone, isTrial, isPlain });
+
     const { isStrict } = this.reading;
-    const result = parseLine(this.#withF(line), { ...context, isTrial: !isStrict });
+    const result = parse(line, { isTrial: !isStrict });
     if (!isSyntaxError(result) || isStrict) return result;
     const plain = plainLine(line, this.reading);
     if (plain) {
-      const retried = parseLine(this.#withF(plain), { ...context, isPlain: true });
+      const retried = parse(plain, { isPlain: true });
       return isSyntaxError(retried) ? (tooMuchMarkup(plain) ?? retried) : retried;
     }
     // After the first execution, a table row of words is not a header and may represent a link.
-    return count > 0 && /^\s*\|.*\p{L}/u.test(line.text)
-      ? parseLine(this.#withF(line), context)
-      : [];
+    return count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? parse(line) : [];
   }
 
   /** If the model line calls the number of failures t, then so does the text. */
