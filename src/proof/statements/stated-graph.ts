@@ -1,11 +1,10 @@
-import type { Crash, Execution } from '../../kernel/model/execution.js';
-import { compareOmissions } from '../../model/notation/notation.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import { canonical } from '../../model/notation/same-execution.js';
 import type { WrittenGap } from '../../similarity/connect/written-gap.js';
-import { BoundedCache } from '../../support/collections/bounded-cache.js';
 import { MinHeap } from '../../support/collections/min-heap.js';
 import { UnionFind } from '../../support/collections/union-find.js';
 import type { StepText } from '../read/step-text.js';
+import { ExecutionKeys } from './execution-keys.js';
 
 /** Two nodes of the graph, and the text that joins them. */
 export interface StatedStep {
@@ -42,6 +41,7 @@ export interface StatedPath {
 export class StatedGraph {
   /** The text in which each execution first occurs. */
   readonly nodes: StepText[] = [];
+  readonly #keys = new ExecutionKeys();
   readonly #ids = new Map<string, number>();
   readonly #edges: StatedEdge[] = [];
   /** An instance often starts with the execution that was added last. */
@@ -52,7 +52,7 @@ export class StatedGraph {
     const { execution } = text;
     if (execution === this.#latest?.execution) return this.#latest.node;
 
-    const key = keyOf(execution);
+    const key = this.#keys.of(execution);
     let node = this.#ids.get(key);
     if (node === undefined) {
       node = this.nodes.push(text) - 1;
@@ -73,7 +73,7 @@ export class StatedGraph {
       const others = execution.inputs.length - 1;
       if (execution.crashes.every((it) => it.reaches.length < others || it.round === rounds))
         continue;
-      const key = keyOf(canonical(execution, rounds));
+      const key = this.#keys.of(canonical(execution, rounds));
       const to = this.#ids.get(key) ?? from;
       this.#ids.set(key, to);
       this.join({ kind: 'respelled', from, to, source, target: this.nodes[to]! });
@@ -82,7 +82,10 @@ export class StatedGraph {
 
   /** The node of an execution in any spelling, after `joinSpellings`. */
   find(execution: Execution, rounds: number): number | undefined {
-    return this.#ids.get(keyOf(execution)) ?? this.#ids.get(keyOf(canonical(execution, rounds)));
+    return (
+      this.#ids.get(this.#keys.of(execution)) ??
+      this.#ids.get(this.#keys.of(canonical(execution, rounds)))
+    );
   }
 
   /** The nodes that the edges so far connect. */
@@ -182,30 +185,4 @@ function pathTo(end: Visit, nodes: readonly StepText[]): StatedPath {
 
 function reversed({ from, to, source, target, ...edge }: StatedEdge): StatedEdge {
   return { ...edge, from: to, to: from, source: target, target: source };
-}
-
-/** Tells executions apart like `formatExecution`, but is several times as fast. */
-function keyOf({ inputs, crashes, omissions = [] }: Execution): string {
-  let key = String.fromCharCode(crashes.length, ...inputs);
-  for (const crash of inOrder(crashes, (a, b) => a.process - b.process)) {
-    const { process, round, reaches } = crash;
-    key += CRASH_KEYS.get(crash) ?? CRASH_KEYS.set(crash, textOf(process, round, reaches));
-  }
-  for (const { process, round, kind, peers } of inOrder(omissions, compareOmissions))
-    key += kind[0] + textOf(process, round, peers);
-  return key;
-}
-
-/** Many instances share each crash. */
-const CRASH_KEYS = new BoundedCache<Crash, string>();
-
-function textOf(process: number, round: number, peers: readonly number[]): string {
-  return String.fromCharCode(process, round, peers.length, ...inOrder(peers, (p, q) => p - q));
-}
-
-/** Most lists are sorted already. */
-function inOrder<T>(items: readonly T[], compare: (a: T, b: T) => number): readonly T[] {
-  for (let i = 1; i < items.length; i++)
-    if (compare(items[i - 1]!, items[i]!) > 0) return items.toSorted(compare);
-  return items;
 }
