@@ -46,7 +46,7 @@ test('a JavaScript module reports each file that it imports, reads or looks for'
   expect(accesses).toEqual(expect.arrayContaining(expected));
 });
 
-test('a TypeScript module reports its tsconfig.json, and the missing target of an alias', async () => {
+test('a TypeScript module reports its tsconfig.json and an alias’s missing target', async () => {
   write('tsconfig.json', '{ "extends": "./base.json" }');
   write('base.json', '{ "compilerOptions": { "paths": { "@/*": ["./lib/*"] } } }');
   const accesses = await accessesOf('mine.ts', ["export { rounds } from '@/bound';"]);

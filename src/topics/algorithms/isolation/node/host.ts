@@ -103,7 +103,7 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
   sendReport({ kind: 'answer', answer });
 }
 
-/** Forwards the reports of file-accesses.ts. Returns a function that forwards those still queued. */
+/** Forwards the reports of file-accesses.ts. The returned function flushes the queue. */
 function forwardAccesses(send: (access: FileAccess) => void): () => void {
   const channel = new BroadcastChannel(FILE_CHANNEL);
   channel.onmessage = (event) => send(event.data);
