@@ -50,7 +50,7 @@ export interface Limits {
   readonly log?: (text: string) => void;
   /** Called periodically with the progress so far. */
   readonly progress?: (progress: SearchProgress) => void;
-  /** Receives the paths that a module or a Python file uses, including those of its imports. */
+  /** Receives the paths that a module or a Python file uses, and those of its imports. @internal */
   readonly onFileAccess?: ((access: FileAccess) => void) | undefined;
   /** Aborts the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;

@@ -1,5 +1,5 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { Limits } from '../algorithm/limits.js';
+import type { FileAccess } from '../algorithm/limits.js';
 import type { ReplaySetting } from '../analyses/replay.js';
 
 // The framework also serves the commands for the proof, which know nothing about algorithms.
@@ -7,7 +7,7 @@ declare module '../../../commands/framework/host/context.js' {
   interface System {
     readonly developerTools?: DeveloperTools | undefined;
     /** Set under `--watch`, which needs to know the files that an algorithm uses. */
-    readonly onFileAccess?: Limits['onFileAccess'];
+    readonly onFileAccess?: ((access: FileAccess) => void) | undefined;
   }
 }
 

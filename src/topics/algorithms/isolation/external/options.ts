@@ -1,4 +1,4 @@
-import type { Limits } from '../../algorithm/limits.js';
+import type { FileAccess } from '../../algorithm/limits.js';
 
 /** How to run an algorithm that is written in another language. */
 export interface ExternalOptions {
@@ -12,7 +12,7 @@ export interface ExternalOptions {
   readonly python?: string | undefined;
   /** Set if the algorithm is searched under supervision, which confirms every counterexample. */
   readonly isSearch?: boolean;
-  readonly onFileAccess?: Limits['onFileAccess'];
+  readonly onFileAccess?: ((access: FileAccess) => void) | undefined;
   /** Tells the supervisor that this thread is waiting for the program, within the time limit. */
   readonly keepAlive?: () => void;
 }
