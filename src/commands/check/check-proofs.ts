@@ -63,7 +63,7 @@ async function checkEach(
 ): Promise<readonly (CheckedProofs | InputError)[]> {
   const { requirement, range } = request;
   if (requirement.isForMerge) {
-    // A saved result must be about all that the user has named.
+    // A saved result must be about everything that the user has named.
     if (errors.length > 0) {
       return [];
     }

@@ -63,7 +63,7 @@ async function whyNoProof(
     return 'unreadable';
   }
 
-  // In plain text, whatever stands above the header is a title. Elsewhere, it is a document.
+  // In plain text, whatever is above the header is a title. Elsewhere, it is a document.
   const isPlainText = PLAIN_TEXT_EXTENSIONS.includes(extname(path).toLowerCase());
   const mayHaveTitle = isPlainText || extname(path) === '';
   try {
