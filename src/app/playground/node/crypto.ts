@@ -14,8 +14,8 @@ export function createHash(_name: 'sha256') {
     return { readInt32LE: () => new DataView(bytes.buffer, bytes.byteOffset).getInt32(0, true) };
   };
   const its = {
-    update(text: string) {
-      hash.update(bytesOf(text));
+    update(content: string | Uint8Array) {
+      hash.update(typeof content === 'string' ? bytesOf(content) : content);
       return its;
     },
     digest,

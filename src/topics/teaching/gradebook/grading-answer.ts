@@ -8,7 +8,6 @@ import { list } from '../../../support/text/list.js';
 import type { Student } from '../class/student.js';
 import { type FeedbackHints, isAlgorithmTask, type Part } from '../grading/assignment.js';
 import {
-  computedPoints,
   diagnosticsFor,
   type Grade,
   type Gradebook,
@@ -20,6 +19,8 @@ import {
 } from '../grading/grade.js';
 import { sumOf } from '../points.js';
 import { feedbackText } from './feedback.js';
+import { COMMENT, TOTAL } from './regrade/basis.js';
+import { DOUBTS } from './regrade/warnings.js';
 import { gradebookData, reviewGroups, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
@@ -40,6 +41,7 @@ export function gradingAnswer(book: Gradebook, folder: string, { why = false } =
   const { students, assignment } = book;
   const isRight = (it: Grade) =>
     it.override === undefined ? it.status === 'right' : it.override === it.part?.points;
+  const total = students.length > 1 ? totalAsOneStudent(book) : students[0]?.override?.total;
   return {
     outcome: students.every((it) => it.grades.every(isRight)) ? 'holds' : 'fails',
     text: ({ style }) => reportOf(book, style, why),
@@ -58,7 +60,7 @@ export function gradingAnswer(book: Gradebook, folder: string, { why = false } =
         return Object.defineProperty(finding, 'score', { value: score });
       }),
     ),
-    ...(students.length > 1 && { total: totalAsOneStudent(book) }),
+    ...(total !== undefined && { total }),
   };
 }
 
@@ -74,6 +76,12 @@ function totalAsOneStudent({ assignment, students, folderName }: Gradebook): num
     return Math.max(...grades.map((grade) => pointsOf(grade) ?? 0));
   });
   return Math.min(sumOf(points), maxPoints(assignment));
+}
+
+/** Lists the manual edits, for an output that does not include the report. */
+export function keptEditsText({ students, assignment }: Gradebook): string {
+  const rows = students.flatMap((student) => overrideRows(student, maxPoints(assignment)));
+  return rows.length > 0 ? `Manual overrides:\n${columns(rows)}` : '';
 }
 
 function reportOf(book: Gradebook, style: Style, why: boolean): string {
@@ -188,14 +196,13 @@ function reasonOf({ faults, status }: Grade): string {
   return visible(at ? `${at.line}:${at.column}: ${message}` : message);
 }
 
-function overrideRows({ student, grades, override }: StudentGrades, maxTotal: number): Rows {
-  const changes = [
-    ...grades
-      .filter((it) => it.override !== undefined)
-      .map((it) => `${it.part?.name} ${it.override} instead of ${computedPoints(it) ?? '?'}`),
-    ...(override?.total === undefined ? [] : [`total ${override.total} of ${maxTotal}`]),
-    ...(override?.comment === undefined ? [] : ['a comment']),
-  ];
+function overrideRows({ student, override }: StudentGrades, maxTotal: number): Rows {
+  const changes = (override?.edits ?? []).map(({ entry, value, today, doubt }) => {
+    const reason = doubt ? ` (${DOUBTS[doubt]})` : '';
+    if (entry === COMMENT) return `a comment${reason}`;
+    if (entry === TOTAL) return `total ${value} of ${maxTotal}${reason}`;
+    return `${entry} ${value} instead of ${today.computed ?? '?'}${reason}`;
+  });
   return changes.length > 0 ? [[truncateName(student.name), changes.join(', ')]] : [];
 }
 

@@ -4,39 +4,72 @@ import type { PlatformGradebook } from './platform-gradebook.js';
 
 type Rows = readonly (readonly string[])[];
 
+/** A filled gradebook with the instructor's edits. */
+interface EditedGradebook {
+  readonly rows: Rows;
+  /** The computed rows, in which a star marks each cell that an edit has replaced. */
+  readonly record: Rows;
+  /** The students who have an edit. */
+  readonly names: readonly string[];
+  /** Describes each change of a computed grade that an edit hides. */
+  readonly outdated: readonly string[];
+}
+
 /**
  * Copies the grades and comments that were typed into `edited` to the newly computed `rows`. A cell
- * counts as typed if it differs from `baseline`, which the last run computed. Also returns the
- * affected students' names.
+ * counts as typed if it differs from `baseline`, which is the last run's record. A cell with a star
+ * always differs, so an edit stays one even if it equals the computed value.
  */
 export function withManualEdits(
   sheet: PlatformGradebook,
   rows: Rows,
   edited: SavedTable,
   baseline: SavedTable,
-): { readonly rows: Rows; readonly names: readonly string[] } {
-  const [typedIn, computedIn] = [lookupIn(edited, sheet), lookupIn(baseline, sheet)];
+): EditedGradebook {
+  const typedIn = lookupIn(edited, sheet);
+  const recordedIn = lookupIn(baseline, sheet);
+  const columns = [sheet.gradeColumn, sheet.feedbackColumn].filter((it) => it !== undefined);
+  const merged = rows.map((cells) => [...cells]);
+  const record = rows.map((cells) => [...cells]);
   const names = new Set<string>();
-  const merged = rows.map((cells, row) =>
-    cells.map((cell, column) => {
-      const student = sheet.students[row];
-      if (!student || (column !== sheet.gradeColumn && column !== sheet.feedbackColumn))
-        return cell;
+  const outdated: string[] = [];
+
+  for (const [row, student] of sheet.students.entries()) {
+    for (const column of columns) {
       const typed = typedIn(row, column) ?? '';
-      const before = computedIn(row, column) ?? cellOf(sheet.rows[row]!, column);
-      if (typed.trim() === '' || isSame(typed, before) || isSame(typed, cell)) return cell;
+      const recorded = recordedIn(row, column) ?? cellOf(sheet.rows[row]!, column);
+      if (!student || typed.trim() === '' || isSame(typed, recorded)) continue;
+
+      const computed = rows[row]![column] ?? '';
+      merged[row]![column] = typed;
+      record[row]![column] = `${computed}*`;
       names.add(student.name);
-      return typed;
-    }),
-  );
-  return { rows: merged, names: [...names] };
+      const before = recorded.replace(/\*$/, '');
+      if (column === sheet.gradeColumn && !isSame(before, computed))
+        outdated.push(changeText(student.name, before, computed));
+    }
+  }
+  return { rows: merged, record, names: [...names], outdated };
+}
+
+function changeText(name: string, before: string, after: string | undefined): string {
+  return `${name} (${before || 'no grade'} to ${after || 'no grade'})`;
+}
+
+/** Like `changesFrom`, but without the comments, which change too often to be listed. */
+export function replacedGrades(
+  sheet: PlatformGradebook,
+  rows: Rows,
+  earlier: Pick<SavedTable, 'rows'>,
+): readonly string[] {
+  return changesFrom({ ...sheet, feedbackColumn: undefined }, rows, earlier);
 }
 
 /** Describes how `rows` differ from the grades and comments that are in `earlier`. */
 export function changesFrom(
   sheet: PlatformGradebook,
   rows: Rows,
-  earlier: SavedTable,
+  earlier: Pick<SavedTable, 'rows'>,
 ): readonly string[] {
   const earlierIn = lookupIn(earlier, sheet);
   const { gradeColumn, feedbackColumn } = sheet;
@@ -47,13 +80,13 @@ export function changesFrom(
     };
     if (!student) return [];
     const grade = replaced(gradeColumn);
-    if (grade) return [`${student.name} (${grade} to ${rows[row]![gradeColumn] || 'no grade'})`];
+    if (grade) return [changeText(student.name, grade, rows[row]![gradeColumn])];
     return replaced(feedbackColumn) ? [`${student.name} (comment)`] : [];
   });
 }
 
 /** Finds a cell of `sheet` in a copy whose rows and columns may have been moved. */
-function lookupIn({ rows: [header, ...rows] }: SavedTable, sheet: PlatformGradebook) {
+function lookupIn({ rows: [header, ...rows] }: Pick<SavedTable, 'rows'>, sheet: PlatformGradebook) {
   const columns = sheet.rows[0]!.cells.map((title, i) =>
     header?.cells[i] === title ? i : (header?.cells.indexOf(title) ?? -1),
   );

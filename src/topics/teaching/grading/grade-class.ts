@@ -63,6 +63,7 @@ export async function* gradeClass(
       : parts.map(unknownSheet);
     return {
       ...seat,
+      files,
       grades: grades.map((it) => reviewIfUnmatched(it, mayHaveMore)),
       isAbsent: files.length === 0,
     };

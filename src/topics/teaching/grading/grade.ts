@@ -5,6 +5,7 @@ import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic
 import type { SeatMatch } from '../class/seating.js';
 import type { Student } from '../class/student.js';
 import { shareOf, sumOf } from '../points.js';
+import type { SubmittedFile } from '../submissions/submission.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 
 /** The result of checking one answer. */
@@ -87,6 +88,8 @@ export interface Grade extends Marking {
   readonly isChosen?: boolean;
   /** Manually set points. */
   readonly override?: number | undefined;
+  /** Changes if the submitted answer does. It is only set if a grade table is read or written. */
+  readonly fingerprint?: string;
 }
 
 /** A result with a single diagnostic that has no location. */
@@ -162,8 +165,16 @@ export interface Gradebook {
   readonly ownColumns?: readonly string[];
 }
 
+export function withGradeWarnings(
+  book: Gradebook,
+  ...warnings: readonly (string | undefined)[]
+): Gradebook {
+  return { ...book, warnings: [...book.warnings, ...warnings.filter((it) => it !== undefined)] };
+}
+
 export interface StudentGrades {
   readonly student: Student;
+  readonly files: readonly SubmittedFile[];
   /** One grade per part, in order, followed by those for files that match no part. */
   readonly grades: readonly Grade[];
   readonly variant?: number;
@@ -180,7 +191,34 @@ export interface StudentGrades {
     readonly total: number | undefined;
     readonly comment: string | undefined;
     readonly cells: readonly string[];
+    /** The history of these edits, and of those of the parts. */
+    readonly edits: readonly KeptEdit[];
   };
+}
+
+/** A manual score or comment, and what it was entered for. */
+export interface KeptEdit {
+  /** The name of its part, or else that of the total or the comment. */
+  readonly entry: string;
+  /** The points, or the comment's hash. */
+  readonly value: string;
+  /** What the instructor saw. It is null if the cell may just as well be an old result. */
+  readonly basis: ScoreBasis | null;
+  readonly today: ScoreBasis;
+  /** Set if `basis` is unknown, or differs from `today` in this field. */
+  readonly doubt: 'origin' | keyof ScoreBasis | undefined;
+  /** Whether a reason for doubt has come up since the last run. */
+  readonly isNews: boolean;
+}
+
+/** What a score is about. It is stored as JSON. */
+export interface ScoreBasis {
+  /** The points without any edit. Null for an answer that needs review. */
+  readonly computed: number | null;
+  /** Null if it is only known to have changed. */
+  readonly maximum: number | null;
+  /** The fingerprint of the submitted files. */
+  readonly answer: string;
 }
 
 /** The maximum points for an assignment. */

@@ -1,56 +1,62 @@
-import { basename, dirname, join } from 'node:path';
-import type { Files } from '../../../../commands/framework/host/files.js';
+import type { System } from '../../../../commands/framework/host/context.js';
 import { list } from '../../../../support/text/list.js';
-import { readTable, type SavedTable } from '../../class/table.js';
 import { fillGradebook } from '../../gradebook/fill-gradebook.js';
-import { changesFrom, withManualEdits } from '../../gradebook/manual-edits.js';
+import { changesFrom, replacedGrades, withManualEdits } from '../../gradebook/manual-edits.js';
 import type { PlatformGradebook } from '../../gradebook/platform-gradebook.js';
 import type { Gradebook } from '../../grading/grade.js';
-import { backUp } from './outputs.js';
+import {
+  assertRecordable,
+  backUp,
+  bytesAt,
+  readRecord,
+  tableIn,
+  writeRecorded,
+} from './recorded-table.js';
 
 /**
  * Fills in the Moodle or Canvas export `sheet`, which was read from `path`, with the grades in
  * `book`. Saves it as FILE-filled.csv, and returns a report.
  *
- * A hidden file records what was computed, so that the next run can tell which cells were edited by
- * hand. Without that record, an edit looks like an outdated result, so every cell is recomputed.
+ * Without a record of the last run, an edit looks like an outdated result, so every cell is
+ * recomputed.
  */
 export async function writeFilled(
-  files: Files,
+  system: System,
   path: string,
   sheet: PlatformGradebook,
   book: Gradebook,
 ): Promise<string> {
+  const { files } = system;
   const target = `${path.replace(/\.csv$/i, '')}-filled.csv`;
-  const baselinePath = join(dirname(target), `.${basename(target)}.computed`);
-  for (const it of [target, baselinePath]) await files.assertWritable(it);
+  await assertRecordable(files, target);
+  const earlier = await tableIn(await bytesAt(files, target));
+  const baseline = await tableIn(await readRecord(files, target));
+
   const computed = fillGradebook(sheet, book);
-  const [edited, baseline] = [await tableAt(files, target), await tableAt(files, baselinePath)];
-  const { rows, names } =
-    edited && baseline
-      ? withManualEdits(sheet, computed.rows, edited, baseline)
-      : { rows: computed.rows, names: [] };
-  const changes = edited && !baseline ? changesFrom(sheet, rows, edited) : [];
-  const text = sheet.format(rows);
-  const before = sheet.format(baseline?.rows.map((it) => it.cells) ?? []);
-  const copy = await backUp(files, target, text, before);
-  await files.write(target, (sink) => sink.write(text));
-  await files.write(baselinePath, (sink) => sink.write(sheet.format(computed.rows)));
+  const { rows, record, names, outdated } =
+    earlier && baseline
+      ? withManualEdits(sheet, computed.rows, earlier, baseline)
+      : { rows: computed.rows, record: computed.rows, names: [], outdated: [] };
+  const recomputed = earlier && !baseline ? changesFrom(sheet, rows, earlier) : [];
+  const regraded = earlier && baseline ? replacedGrades(sheet, rows, earlier) : [];
+  const replaced = replacedGrades(sheet, rows, sheet);
+
+  const table = sheet.format(rows);
+  const unedited = sheet.format(baseline?.rows.map((it) => it.cells) ?? []);
+  const copy = await backUp(files, target, table, unedited);
+  await writeRecorded(system, target, { table, record: sheet.format(record) });
+
   return [
     `${target}: ${computed.report}`,
     names.length > 0 && `Your edits for ${list(names)} were kept. Empty a cell to recompute it.`,
-    changes.length > 0 &&
-      `There is no record of the last run, so these entries were recomputed: ${list(changes)}.`,
+    outdated.length > 0 &&
+      `They may be out of date, because the computed grade has changed for ${list(outdated)}.`,
+    recomputed.length > 0 &&
+      `There is no record of the last run, so these entries were recomputed: ${list(recomputed)}.`,
+    regraded.length > 0 && `These grades have changed since the last run: ${list(regraded)}.`,
+    replaced.length > 0 && `Uploading it replaces these grades in ${path}: ${list(replaced)}.`,
     copy && `The previous file is saved as ${copy}.`,
   ]
     .filter(Boolean)
     .join(' ');
-}
-
-/** Undefined if there is no readable table. `backUp` then saves whatever is there. */
-async function tableAt(files: Files, path: string): Promise<SavedTable | undefined> {
-  const found = await files.status(path).catch(() => undefined);
-  const bytes = found?.kind === 'file' && (await files.readWhole(path).catch(() => undefined));
-  const table = bytes ? await readTable(bytes) : undefined;
-  return table?.kind === 'table' ? table : undefined;
 }

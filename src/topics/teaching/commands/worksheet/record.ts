@@ -4,7 +4,7 @@ import { exists, type Files } from '../../../../commands/framework/host/files.js
 import { visible } from '../../../../support/text/escape.js';
 import { type Roster, rosterFile, rosterOf } from '../../class/roster.js';
 import type { SheetTexts } from '../../texts/en.js';
-import { backUp } from '../grade/outputs.js';
+import { backUp } from '../grade/recorded-table.js';
 import { readTableFile, throwIfInvalid } from '../roster-options.js';
 import type { SheetChoice } from '../sheet-options.js';
 

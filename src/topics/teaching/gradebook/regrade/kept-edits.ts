@@ -1,0 +1,66 @@
+import type { Assignment } from '../../grading/assignment.js';
+import {
+  type KeptEdit,
+  knownSum,
+  maxPoints,
+  type ScoreBasis,
+  type StudentGrades,
+} from '../../grading/grade.js';
+import { basesOf, COMMENT, TOTAL } from './basis.js';
+import { commentHash } from './computed-cell.js';
+import type { EarlierRow } from './earlier-table.js';
+import type { RecordedEntry } from './record.js';
+import type { RowEdits } from './row-edits.js';
+
+/** Works out what each edit of a row was about, and whether that has changed since. */
+export function keptEdits(
+  row: EarlierRow,
+  { parts, total, comment }: RowEdits,
+  assignment: Assignment,
+  student: StudentGrades,
+): readonly KeptEdit[] {
+  const values = new Map<string, number | string | undefined>([
+    ...parts,
+    [TOTAL, total],
+    [COMMENT, comment && commentHash(comment)],
+  ]);
+  const isRescaled = row.maximum !== undefined && row.maximum !== maxPoints(assignment);
+
+  return [...basesOf(assignment, student)].flatMap(([entry, today]): readonly KeptEdit[] => {
+    const value = values.get(entry)?.toString();
+    if (value === undefined) {
+      return [];
+    }
+
+    const earlier =
+      row.baseline?.entries.get(entry) ?? unrecordedEntry(row, entry, today, isRescaled);
+    // An edit that the last run has kept is as old as it was then. Any other was made after it.
+    const basis = earlier?.edit?.value === value ? earlier.edit.basis : (earlier?.basis ?? null);
+    const isNews = doubtAbout(earlier?.basis ?? null, today) !== undefined;
+    return [{ entry, value, basis, today, doubt: doubtAbout(basis, today), isNews }];
+  });
+}
+
+/** Without a record, only the computed points and the maximum total can reveal a change. */
+function unrecordedEntry(
+  { baseline }: EarlierRow,
+  name: string,
+  today: ScoreBasis,
+  isRescaled: boolean,
+): RecordedEntry | undefined {
+  const isPart = name !== TOTAL && name !== COMMENT;
+  if (baseline === undefined || (isPart && !baseline.parts.has(name))) {
+    return undefined;
+  }
+  const scores = [...baseline.parts].filter(([part]) => !isPart || part === name);
+  const computed = knownSum(scores.map(([, { points }]) => points)) ?? null;
+  return { name, basis: { ...today, computed, maximum: isRescaled ? null : today.maximum } };
+}
+
+function doubtAbout(basis: ScoreBasis | null, today: ScoreBasis): KeptEdit['doubt'] {
+  if (basis === null) {
+    return 'origin';
+  }
+  const changes = ['maximum', 'answer', 'computed'] as const;
+  return changes.find((field) => basis[field] !== today[field]);
+}

@@ -1,0 +1,77 @@
+import { once } from '../../../../support/collections/lazy.js';
+import { readableText } from '../../../../support/input/bytes.js';
+import { validator } from '../../../../support/input/validate.js';
+import { jsonIn } from '../../../../support/text/json.js';
+import type { Gradebook, KeptEdit, ScoreBasis } from '../../grading/grade.js';
+import { identifierOf } from '../grade-table.js';
+import { basesOf } from './basis.js';
+import { computedCellOf, formatComputedCell } from './computed-cell.js';
+
+/**
+ * What a run has computed for a grade table, which is saved in a hidden file next to that table. It
+ * stands in for a missing `Computed` column, and adds what that column has no room for.
+ */
+export interface GradeRecord {
+  /** The names of the parts, in the order of each `computed`. */
+  readonly parts: readonly string[];
+  readonly rows: readonly RecordedRow[];
+}
+
+export interface RecordedRow {
+  readonly identifier: string;
+  readonly name: string;
+  /** The row's cell in the `Computed` column. */
+  readonly computed: string;
+  readonly entries: readonly RecordedEntry[];
+}
+
+/** A part, the total or the comment. */
+export interface RecordedEntry {
+  readonly name: string;
+  readonly basis: ScoreBasis;
+  readonly edit?: Pick<KeptEdit, 'value' | 'basis'> | undefined;
+}
+
+export function formatRecord({ assignment, students }: Gradebook): string {
+  const rows = students.map((student): RecordedRow => {
+    const entries = [...basesOf(assignment, student)].map(([name, basis]) => {
+      const edit = student.override?.edits.find(({ entry }) => entry === name);
+      return { name, basis, edit: edit && { value: edit.value, basis: edit.basis } };
+    });
+    return {
+      identifier: identifierOf(student.student),
+      name: student.student.name,
+      computed: formatComputedCell(computedCellOf(assignment, student)),
+      entries,
+    };
+  });
+  const record: GradeRecord = { parts: assignment.parts.map(({ name }) => name), rows };
+  return `${JSON.stringify(record)}\n`;
+}
+
+/** Returns undefined for a damaged record, which then counts as missing. */
+export function parseRecord(bytes: Uint8Array): GradeRecord | undefined {
+  const value = jsonIn(readableText(bytes));
+  const fault = recordValidator()({ kind: 'value', value, at: () => ({ line: 1, column: 1 }) });
+  return fault ? undefined : (value as GradeRecord);
+}
+
+const recordValidator = once(() => {
+  const object = (required: object, optional: object = {}): object => ({
+    type: 'object',
+    properties: { ...required, ...optional },
+    required: Object.keys(required),
+  });
+  const array = (items: object): object => ({ type: 'array', items });
+  const orNull = (schema: object): object => ({ anyOf: [schema, { type: 'null' }] });
+  const text = { type: 'string' };
+  const points = orNull({ type: 'number' });
+
+  const basis = object({ computed: points, maximum: points, answer: text });
+  const entry = object(
+    { name: text, basis },
+    { edit: object({ value: text, basis: orNull(basis) }) },
+  );
+  const row = object({ identifier: text, name: text, computed: text, entries: array(entry) });
+  return validator(object({ parts: array(text), rows: array(row) }), 'delete the record');
+});

@@ -1,0 +1,108 @@
+import { list } from '../../../../support/text/list.js';
+import {
+  type Gradebook,
+  type KeptEdit,
+  pointsOf,
+  type StudentGrades,
+  totalOf,
+} from '../../grading/grade.js';
+import { pointsIn } from '../../points.js';
+import { COMMENT, TOTAL } from './basis.js';
+import type { EarlierTable } from './earlier-table.js';
+import type { MatchedRow } from './overrides.js';
+import { rowSum } from './row-edits.js';
+
+/** Why an edit may be out of date. */
+export const DOUBTS: Readonly<Record<NonNullable<KeptEdit['doubt']>, string>> = {
+  origin: 'may be an old result and not your edit',
+  maximum: 'entered for a different maximum',
+  answer: 'entered for an earlier submission',
+  computed: 'entered when the result was different',
+};
+
+/**
+ * Names the edits that may be out of date. Each is named when that is discovered, and after that
+ * for as long as it hides a different computed score.
+ */
+export function outdatedEditsWarning({ students }: Gradebook): string | undefined {
+  const lines = students.flatMap(({ student, override }) => {
+    const doubts = override?.edits.flatMap((edit) => doubtText(edit) ?? []) ?? [];
+    return doubts.length > 0 ? [`${student.name}: ${doubts.join(', ')}`] : [];
+  });
+  return lines.length === 0
+    ? undefined
+    : `These entries were kept, but may be out of date: ${lines.join('; ')}. ` +
+        'Clear a cell to recompute it.';
+}
+
+function doubtText({ entry, value, today, doubt, isNews }: KeptEdit): string | undefined {
+  const hidesScore = entry !== COMMENT && today.computed !== null && `${today.computed}` !== value;
+  if (doubt === undefined || !(isNews || hidesScore)) {
+    return undefined;
+  }
+  if (entry === COMMENT) {
+    return `${entry} (${DOUBTS[doubt]})`;
+  }
+  const score = `${entry === TOTAL ? 'total' : entry} ${value}`;
+  return `${score} (computed: ${today.computed ?? '?'} of ${today.maximum}; ${DOUBTS[doubt]})`;
+}
+
+/** Without a record, the column of a renamed part looks like one that the instructor has added. */
+export function unknownColumnsWarning(
+  { assignment }: Gradebook,
+  { partColumns, ownColumns, rows }: EarlierTable,
+): string | undefined {
+  const missing = assignment.parts
+    .map(({ name }) => name)
+    .filter((it) => !partColumns.includes(it));
+  const withPoints = ownColumns.filter((_, index) =>
+    rows.some(
+      ({ baseline, ownCells }) => !baseline && pointsIn(ownCells[index] ?? '') !== undefined,
+    ),
+  );
+  return missing.length === 0 || withPoints.length === 0
+    ? undefined
+    : `The table had no column for ${list(missing)}, and the numbers under ${list(withPoints)} ` +
+        "were kept but not counted. If they are a part's points, move them to its column.";
+}
+
+/**
+ * Names the students who have fewer points than in an earlier table.
+ * @param regraded returns a student's final grades, with any overrides
+ */
+export function droppedScoresWarning(
+  rows: readonly MatchedRow[],
+  regraded: (student: StudentGrades) => StudentGrades,
+): string | undefined {
+  const drops = rows.flatMap((matched) => {
+    const drop = dropIn(matched, matched.student && regraded(matched.student));
+    return drop ? [`${matched.row.name} (${drop})`] : [];
+  });
+  return drops.length > 0
+    ? `Points have dropped since the last run for ${list(drops)}.`
+    : undefined;
+}
+
+function dropIn(
+  { row, edits }: MatchedRow,
+  student: StudentGrades | undefined,
+): string | undefined {
+  const before =
+    edits.total ?? rowSum(row) ?? (row.parts.size === 0 ? pointsIn(row.total) : 0) ?? 0;
+  if (student === undefined) {
+    const hadPoints = before > 0 || [...row.parts.values()].some((cell) => pointsIn(cell));
+    return hadPoints ? 'no longer in the table' : undefined;
+  }
+  const after = totalOf(student);
+  if (after !== undefined && after < before) {
+    return `${before} to ${after}`;
+  }
+
+  const parts = student.grades.flatMap((grade) => {
+    const name = grade.part?.name ?? '';
+    const earlier = pointsIn(row.parts.get(name) ?? '') ?? 0;
+    const points = pointsOf(grade);
+    return (points ?? 0) < earlier ? [`${name} ${earlier} to ${points ?? 'open'}`] : [];
+  });
+  return parts.join(', ');
+}
