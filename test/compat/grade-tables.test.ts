@@ -52,11 +52,11 @@ test('in an earlier plain table, a score that may be an edit is kept and named',
   const first = await graded({ ...NOW, 'g.csv': edited('plain.csv') }, IN_PLACE);
   expect(first.points).toEqual({ Ada: [4, 6], Bob: [0, 6], Cem: [3, 6] });
   expect(first.text('g.csv.bak')).toBe(edited('plain.csv'));
-  expect(first.stdout).toMatch(/out of date: Bob: one 0 \(computed: 4 .*; Cem: one 3 /);
+  expect(first.stdout).toMatch(/out of date: Bob: one 0 \(computed: 4 .*\n.*: Cem: one 3 /);
 
   // Only Bob's score hides a computed one, so only he is named again.
   const second = await graded({ ...NOW, ...first.written }, IN_PLACE);
-  expect(second.stdout).toMatch(/out of date: Bob: one 0 \(computed: 4 [^)]*\)\. Clear/);
+  expect(second.stdout).toMatch(/out of date: Bob: one 0 \(computed: 4 [^)]*\)\.\nCorrect/);
 });
 
 test('an earlier filled gradebook is regraded, and keeps its edits', async () => {

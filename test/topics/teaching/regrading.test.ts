@@ -61,6 +61,23 @@ slowTest.each([
   expect(result.stderr.includes('does not match')).toBe(points === undefined);
 });
 
+slowTest('if --roster is forgotten, the error about an edited row names that option', async () => {
+  const { 'in/Bob/proof.chain': answer, ...others } = await editedClass();
+  const files = { ...others, 'in/2/proof.chain': answer };
+  const { stderr } = await graded(files, 'grade hw.json in --overrides g.csv -o g.csv');
+  expect(stderr).toContain('written with --roster');
+});
+
+slowTest('a comment is in doubt if the mistakes change, and not if the points do', async () => {
+  const { written, text } = await graded(CLASS, PLAIN);
+  const table = text('g.csv').replace('executions"', 'executions. See me."');
+  const files = { ...CLASS, ...written, 'g.csv': table };
+  const rescaled = { ...files, 'hw.json': CLASS['hw.json'].replace('"points":4', '"points":8') };
+  expect((await graded(rescaled, IN_PLACE)).stdout).toMatch(/Bob +a comment\n/);
+  const resubmitted = { ...files, 'in/Bob/proof.chain': PROOF };
+  expect((await graded(resubmitted, IN_PLACE)).stdout).toContain('out of date: Bob: the comment');
+});
+
 slowTest('a damaged record counts as missing, so the edit is kept with a warning', async () => {
   const files = { ...(await editedClass()), '.g.csv.computed': '{"parts": 1}' };
   const { points, stdout } = await graded(files, IN_PLACE);

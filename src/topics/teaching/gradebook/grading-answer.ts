@@ -20,7 +20,7 @@ import {
 import { sumOf } from '../points.js';
 import { feedbackText } from './feedback.js';
 import { COMMENT, TOTAL } from './regrade/basis.js';
-import { DOUBTS } from './regrade/warnings.js';
+import { doubtText } from './regrade/warnings.js';
 import { gradebookData, reviewGroups, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
@@ -197,8 +197,9 @@ function reasonOf({ faults, status }: Grade): string {
 }
 
 function overrideRows({ student, override }: StudentGrades, maxTotal: number): Rows {
-  const changes = (override?.edits ?? []).map(({ entry, value, today, doubt }) => {
-    const reason = doubt ? ` (${DOUBTS[doubt]})` : '';
+  const changes = (override?.edits ?? []).map((edit) => {
+    const { entry, value, today, doubt } = edit;
+    const reason = doubt ? ` (${doubtText(edit)})` : '';
     if (entry === COMMENT) return `a comment${reason}`;
     if (entry === TOTAL) return `total ${value} of ${maxTotal}${reason}`;
     return `${entry} ${value} instead of ${today.computed ?? '?'}${reason}`;

@@ -43,6 +43,7 @@ export async function writeFeedback(
     .map(({ name }) => name)
     .filter((name) => name.endsWith('.md') && !written.has(foldCase(name)));
   return others.length > 0
-    ? `${target} also has files that this run did not write: ${list(others)}.`
+    ? `The folder ${target} also has files that this run did not write: ${list(others)}. ` +
+        'Delete them if they are old feedback.'
     : undefined;
 }

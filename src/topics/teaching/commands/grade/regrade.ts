@@ -5,6 +5,7 @@ import { perform } from '../../../../commands/framework/host/perform.js';
 import { readableText } from '../../../../support/input/bytes.js';
 import type { Invalid } from '../../../../support/input/diagnostic.js';
 import { jsonIn } from '../../../../support/text/json.js';
+import { list } from '../../../../support/text/list.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import type { SavedTable } from '../../class/table.js';
 import { gradebookCsv, gradebookSpreadsheet } from '../../gradebook/grade-table.js';
@@ -14,7 +15,7 @@ import { isEdited, matchRows, withOverrides } from '../../gradebook/regrade/over
 import { formatRecord, parseRecord } from '../../gradebook/regrade/record.js';
 import {
   droppedScoresWarning,
-  outdatedEditsWarning,
+  outdatedEditWarnings,
   unknownColumnsWarning,
 } from '../../gradebook/regrade/warnings.js';
 import { type Gradebook, withGradeWarnings } from '../../grading/grade.js';
@@ -33,11 +34,10 @@ export interface TablePaths {
 /** The final grades, and what would be lost by overwriting the output. */
 export interface Regraded {
   readonly book: Gradebook;
-  /**
-   * `nothing` if the output's edits were all kept and no score is in doubt, `edits` if it has edits
-   * that were not read, and otherwise `results`.
-   */
-  readonly atStake: 'nothing' | 'results' | 'edits';
+  /** Whether the output's edits were all kept, and no score has dropped or is in doubt. */
+  readonly losesNothing: boolean;
+  /** The students who have edits in the output, if it was not read with `--overrides`. */
+  readonly unreadEdits: readonly string[];
 }
 
 /**
@@ -52,7 +52,7 @@ export async function regrade(
 ): Promise<Regraded> {
   const { files } = context;
   if (paths.overrides === undefined && paths.output === undefined) {
-    return { book: computed, atStake: 'nothing' };
+    return { book: computed, losesNothing: true, unreadEdits: [] };
   }
   const task = { doing: 'compared', unit: 'students', total: computed.students.length };
   const fresh = await perform(context, task, withFingerprints(computed));
@@ -68,15 +68,17 @@ export async function regrade(
   const lastRows = lastRun ? matchRows(fresh, lastRun) : [];
   const regraded = new Map(fresh.students.map((it, index) => [it, book.students[index]!]));
   const warnings = [
-    outdatedEditsWarning(book),
+    ...outdatedEditWarnings(book),
     overrides && unknownColumnsWarning(book, overrides),
     droppedScoresWarning(lastRows, (student) => regraded.get(student)!),
   ].filter((warning) => warning !== undefined);
 
-  const hasUnreadEdits = replaced !== undefined && !isInPlace && lastRows.some(isEdited);
-  const isSafe = isInPlace && warnings.length === 0;
-  const atStake = hasUnreadEdits ? 'edits' : isSafe ? 'nothing' : 'results';
-  return { book: withGradeWarnings(book, ...warnings), atStake };
+  const unread = replaced && !isInPlace ? lastRows.filter(isEdited) : [];
+  return {
+    book: withGradeWarnings(book, ...warnings),
+    losesNothing: isInPlace && warnings.length === 0,
+    unreadEdits: unread.map(({ row }) => row.name),
+  };
 }
 
 /** True if the overrides are read from the output file and written back to it. */
@@ -138,7 +140,7 @@ async function withRecord(
  */
 export async function saveTable(
   context: Context,
-  { book, atStake }: Regraded,
+  { book, losesNothing, unreadEdits }: Regraded,
   output: string,
   format: TablePaths['format'],
 ): Promise<string | undefined> {
@@ -146,9 +148,9 @@ export async function saveTable(
   const table = format === 'json' ? undefined : TABLES[format](book);
 
   // An edit is lost even if the new table happens to have the same number in its place.
-  const known = table === undefined || atStake === 'edits' ? [] : [table];
+  const known = table === undefined || unreadEdits.length > 0 ? [] : [table];
   const replacesJson = table === undefined && (await isJson(files, output));
-  const needsNoCopy = atStake === 'nothing' || replacesJson;
+  const needsNoCopy = losesNothing || replacesJson;
   const copy = needsNoCopy ? undefined : await backUp(files, output, ...known);
   if (table !== undefined) {
     await writeRecorded(context, output, { table, record: formatRecord(book) });
@@ -157,8 +159,11 @@ export async function saveTable(
   if (copy === undefined) {
     return undefined;
   }
-  const advice = ` To keep manual edits, grade again with --overrides ${shellWord(copy, shell)}`;
-  return `The previous ${output} was backed up to ${copy}.${atStake === 'edits' ? advice : ''}`;
+  const saved = `The previous ${output} was backed up to ${copy}.`;
+  return unreadEdits.length === 0
+    ? saved
+    : `${saved} To keep its manual edits for ${list(unreadEdits)}, ` +
+        `grade again with --overrides ${shellWord(copy, shell)}`;
 }
 
 const TABLES = { csv: gradebookCsv, excel: gradebookSpreadsheet };

@@ -11,6 +11,8 @@ import {
   type StudentGrades,
 } from '../../grading/grade.js';
 import type { SubmittedFile } from '../../submissions/submission.js';
+import { firstErrors } from '../feedback.js';
+import { commentHash } from './computed-cell.js';
 
 /** The names of a row's entries other than its parts. No part has a space in its name. */
 export const TOTAL = 'the total';
@@ -19,8 +21,9 @@ export const COMMENT = 'the comment';
 /** Returns what each entry of a student's row is about, by the name of the entry. */
 export function basesOf(
   assignment: Assignment,
-  { grades }: StudentGrades,
+  student: StudentGrades,
 ): ReadonlyMap<string, ScoreBasis> {
+  const { grades } = student;
   const parts = grades.flatMap((grade): (readonly [string, ScoreBasis])[] => {
     const { part, fingerprint: answer = '' } = grade;
     const computed = computedPoints(grade) ?? null;
@@ -33,7 +36,10 @@ export function basesOf(
     maximum: maxPoints(assignment),
     answer: shortHash(answers.sort().join()),
   };
-  return new Map([...parts, [TOTAL, whole], [COMMENT, whole]]);
+  // A comment is about the mistakes, whatever they cost.
+  const mistakes = commentHash(firstErrors(assignment, student));
+  const comment = { computed: null, maximum: null, answer: mistakes };
+  return new Map([...parts, [TOTAL, whole], [COMMENT, comment]]);
 }
 
 /** Gives each grade the fingerprint of its files, and yields the number of students so far. */

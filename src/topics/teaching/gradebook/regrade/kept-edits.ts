@@ -41,14 +41,17 @@ export function keptEdits(
   });
 }
 
-/** Without a record, only the computed points and the maximum total can reveal a change. */
+/** Without a record, only the `Computed` cell and the maximum total can reveal a change. */
 function unrecordedEntry(
   { baseline }: EarlierRow,
   name: string,
   today: ScoreBasis,
   isRescaled: boolean,
 ): RecordedEntry | undefined {
-  const isPart = name !== TOTAL && name !== COMMENT;
+  if (baseline && name === COMMENT) {
+    return { name, basis: { ...today, answer: baseline.commentHash } };
+  }
+  const isPart = name !== TOTAL;
   if (baseline === undefined || (isPart && !baseline.parts.has(name))) {
     return undefined;
   }

@@ -52,7 +52,7 @@ export function withOverrides(book: Gradebook, table: EarlierTable): Gradebook |
   const edited = new Map<StudentGrades, StudentGrades>();
   for (const matched of matchRows(book, table)) {
     const { row, student, edits } = matched;
-    const fault = editFault(matched, assignment);
+    const fault = editFault(matched, book);
     if (fault) {
       return fault;
     }
@@ -78,7 +78,7 @@ export function withOverrides(book: Gradebook, table: EarlierTable): Gradebook |
 }
 
 /** Only the edits must fit the assignment, whose parts and points may have changed. */
-function editFault(matched: MatchedRow, assignment: Assignment): Invalid | undefined {
+function editFault(matched: MatchedRow, { assignment, students }: Gradebook): Invalid | undefined {
   const { row, student, edits } = matched;
   const maxima = new Map(assignment.parts.map(({ name, points }) => [name, points]));
   const orphan = [...edits.parts.keys()].find((name) => !maxima.has(name));
@@ -105,10 +105,14 @@ function editFault(matched: MatchedRow, assignment: Assignment): Invalid | undef
   }
 
   if (student === undefined && isEdited(matched)) {
+    const hasRoster = students.some(({ matches }) => matches !== undefined);
+    const remedy = hasRoster
+      ? "make the row's name and identifier agree with the roster"
+      : 'if the table was written with --roster, add that option; otherwise correct the name';
     return rowFault(
       row.source,
-      `${quote(row.name)} does not match exactly one student`,
-      'correct the name and the identifier, add the student to the roster, or delete the row',
+      `${quote(row.name)} does not match exactly one student, but has manual edits`,
+      `${remedy}, or delete the row if the student has left`,
     );
   }
   return undefined;

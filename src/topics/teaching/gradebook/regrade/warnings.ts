@@ -12,39 +12,46 @@ import type { EarlierTable } from './earlier-table.js';
 import type { MatchedRow } from './overrides.js';
 import { rowSum } from './row-edits.js';
 
-/** Why an edit may be out of date. */
-export const DOUBTS: Readonly<Record<NonNullable<KeptEdit['doubt']>, string>> = {
+const DOUBTS: Readonly<Record<NonNullable<KeptEdit['doubt']>, string>> = {
   origin: 'may be an old result and not your edit',
   maximum: 'entered for a different maximum',
   answer: 'entered for an earlier submission',
   computed: 'entered when the result was different',
 };
 
-/**
- * Names the edits that may be out of date. Each is named when that is discovered, and after that
- * for as long as it hides a different computed score.
- */
-export function outdatedEditsWarning({ students }: Gradebook): string | undefined {
-  const lines = students.flatMap(({ student, override }) => {
-    const doubts = override?.edits.flatMap((edit) => doubtText(edit) ?? []) ?? [];
-    return doubts.length > 0 ? [`${student.name}: ${doubts.join(', ')}`] : [];
-  });
-  return lines.length === 0
-    ? undefined
-    : `These entries were kept, but may be out of date: ${lines.join('; ')}. ` +
-        'Clear a cell to recompute it.';
+/** Says why an edit may be out of date, if it may. */
+export function doubtText({ entry, doubt }: KeptEdit): string | undefined {
+  const isChangedComment = entry === COMMENT && doubt === 'answer';
+  return isChangedComment ? 'the mistakes have changed since' : doubt && DOUBTS[doubt];
 }
 
-function doubtText({ entry, value, today, doubt, isNews }: KeptEdit): string | undefined {
-  const hidesScore = entry !== COMMENT && today.computed !== null && `${today.computed}` !== value;
-  if (doubt === undefined || !(isNews || hidesScore)) {
-    return undefined;
-  }
+/** Returns a warning for each student with an edit that may be out of date, and then the remedy. */
+export function outdatedEditWarnings({ students }: Gradebook): readonly string[] {
+  const warnings = students.flatMap(({ student, override }) => {
+    const entries = override?.edits.filter(needsWarning).map(outdatedEntry) ?? [];
+    return entries.length > 0
+      ? [`Kept, but may be out of date: ${student.name}: ${entries.join(', ')}.`]
+      : [];
+  });
+  return warnings.length > 0
+    ? [...warnings, 'Correct such a cell, or clear it to recompute it.']
+    : [];
+}
+
+/** A doubt is reported when it comes up, and after that for as long as it may cost points. */
+function needsWarning({ value, today, doubt, isNews }: KeptEdit): boolean {
+  const hidesScore = today.computed !== null && `${today.computed}` !== value;
+  const isOnOldScale = doubt === 'maximum' && value !== '0';
+  return doubt !== undefined && (isNews || hidesScore || isOnOldScale);
+}
+
+function outdatedEntry(edit: KeptEdit): string {
+  const { entry, value, today } = edit;
   if (entry === COMMENT) {
-    return `${entry} (${DOUBTS[doubt]})`;
+    return `${entry} (${doubtText(edit)})`;
   }
   const score = `${entry === TOTAL ? 'total' : entry} ${value}`;
-  return `${score} (computed: ${today.computed ?? '?'} of ${today.maximum}; ${DOUBTS[doubt]})`;
+  return `${score} (computed: ${today.computed ?? '?'} of ${today.maximum}; ${doubtText(edit)})`;
 }
 
 /** Without a record, the column of a renamed part looks like one that the instructor has added. */
@@ -76,7 +83,7 @@ export function droppedScoresWarning(
 ): string | undefined {
   const drops = rows.flatMap((matched) => {
     const drop = dropIn(matched, matched.student && regraded(matched.student));
-    return drop ? [`${matched.row.name} (${drop})`] : [];
+    return drop ? [`${matched.student?.student.name ?? matched.row.name} (${drop})`] : [];
   });
   return drops.length > 0
     ? `Points have dropped since the last run for ${list(drops)}.`
@@ -102,7 +109,7 @@ function dropIn(
     const name = grade.part?.name ?? '';
     const earlier = pointsIn(row.parts.get(name) ?? '') ?? 0;
     const points = pointsOf(grade);
-    return (points ?? 0) < earlier ? [`${name} ${earlier} to ${points ?? 'open'}`] : [];
+    return (points ?? 0) < earlier ? [`${name}: ${earlier} to ${points ?? 'an open grade'}`] : [];
   });
   return parts.join(', ');
 }
