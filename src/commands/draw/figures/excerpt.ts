@@ -85,7 +85,8 @@ function present(
   }
 
   shown = withHighlightedWitness(shown, { highlight: style.highlight, isGenerated });
-  if (hidesMistakes(excerpt, request)) {
+  // A key must not repeat the false claim that its question makes.
+  if (hidesMistakes(excerpt, request) && !style.solution) {
     return { shown: asClaimed(shown), style };
   }
   return { shown, style: hasWrongEnd(subject) ? { ...style, decisions: false } : style };

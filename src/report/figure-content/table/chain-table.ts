@@ -70,7 +70,9 @@ function slidesTable(
 /** Returns the decisions that the figure of a chain may show. */
 export function shownDecisions(excerpt: Excerpt, options: TableOptions): ChainDecisions {
   // The decisions stop at an invalid link, so they would show which blank has no witness.
-  const wouldRevealMistake = options.blankWitnesses && brokenLink(excerpt) !== undefined;
+  const hasInvalidLink = (): boolean =>
+    excerpt.steps.some((step) => step.isClaimed) || brokenLink(excerpt) !== undefined;
+  const wouldRevealMistake = options.blankWitnesses && hasInvalidLink();
   return chainDecisions(excerpt, wouldRevealMistake ? { decisions: false } : options);
 }
 

@@ -89,7 +89,8 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
 function taskOf(cells: readonly TableCell[], { values }: TableOptions): string {
   const inputs = values === false ? '' : 'write the inputs in the circles, and ';
   const frames = `In each heavy frame, ${inputs}draw the messages and any failure.`;
-  const boxes = 'In each box, name a witness. If there are several, any one will do.';
+  // Every question allows for a link without a witness, so the task does not give one away.
+  const boxes = 'In each box, name any one witness, or write “none” if the link has no witness.';
 
   const hasFrames = cells.some(({ isAnswer }) => isAnswer);
   const hasBoxes = cells.some(({ relation }) => relation?.kind === 'asked');
