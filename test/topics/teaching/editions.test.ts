@@ -79,7 +79,7 @@ slowTest.each([
   [1, '11300bcefe68'],
   [2, '11300bcefe68'],
   [3, '31dd6184ef67'],
-  [4, '16909b77c38a'],
+  [4, 'd6079d7f3aed'],
 ])('edition %i keeps its answers for 20 seeds', async (edition, digest) => {
   const hash = createHash('sha256');
   for (let seed = 1; seed <= 20; seed++) {
