@@ -39,7 +39,8 @@ function credit(model: Model, pieces: readonly Walk[], ends: object = { claim: '
     }));
   });
   const task = { name: 'a', points: 1, requirements: { model, ...ends } };
-  const { share, proposedShare } = runToEnd(partialCredit(steps, model, task, 0));
+  const findings = { first: 0, completingEdit: undefined, lacksOnlyWitnesses: false };
+  const { share, proposedShare } = runToEnd(partialCredit(steps, model, task, findings));
   const score = (share ?? proposedShare)!;
   expect(score).toBeGreaterThanOrEqual(0);
   expect(score).toBeLessThan(1);

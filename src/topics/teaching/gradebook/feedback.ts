@@ -127,7 +127,7 @@ function section(
   assignment: FeedbackSetting,
   needsReview: boolean,
 ): readonly Block[] {
-  const { part, file = '', graded, status, tally, proven, notes = [], override } = grade;
+  const { part, file = '', graded, status, proven, notes = [], override } = grade;
   const words = assignment.texts.feedback;
   const heading = part
     ? `${part.name}: ${words.earned(pointsOf(grade), part.points)}`
@@ -136,19 +136,37 @@ function section(
     { kind: 'heading', text: heading },
     ...paragraphs(graded !== undefined && words.graded(visible(graded))),
     ...faults(grade, assignment),
-    ...gapParagraphs(grade, assignment),
+    ...(grade.lacksOnlyWitnesses ? [] : gapParagraphs(grade, assignment)),
     ...paragraphs(
       status === 'right' && words.right(proven?.[0]),
-      status === 'wrong' &&
-        tally &&
-        tally.right < tally.of &&
-        words[tally.unit](tally.right, tally.of),
+      grade.lacksOnlyWitnesses && words.lacksWitnesses,
+      status === 'wrong' && scoreReason(grade, assignment),
       needsReview && words.open,
       override !== undefined && words.changed,
       notes.length > 0 && `${words.note}: ${notes.join('; ')}`,
     ),
     ...(assignment.isBrief || assignment.hints === 'none' ? [] : testReports(grade, assignment)),
   ];
+}
+
+/** Explains a wrong answer's computed score. A count either gives that score or says why not. */
+function scoreReason(grade: Grade, { texts }: Assignment): string | undefined {
+  const { part, tally, scoredBy, gaps, lacksOnlyWitnesses, override } = grade;
+  const words = texts.feedback;
+  if (tally === undefined) return undefined;
+
+  if (!part?.isPartial) {
+    const isCounted = tally.right < tally.of && !lacksOnlyWitnesses;
+    const count = isCounted && words[tally.unit](tally.right, tally.of);
+    return [count, override === undefined && words.allOrNothing].filter(Boolean).join(' ');
+  }
+  if (scoredBy === undefined) return override === undefined ? words.noCredit : undefined;
+
+  const { unit, right, of } = scoredBy;
+  // The links of such a chain are valid, so the student must not read that they are incorrect.
+  if (unit === 'links' && lacksOnlyWitnesses) return words.creditedLinks(right, of);
+  const count = words[unit](right, of);
+  return unit === 'steps' && gaps?.length === 0 ? `${count} ${words.minimumDeduction}` : count;
 }
 
 /** Describes each break in the chain, with its size if all hints are allowed. */

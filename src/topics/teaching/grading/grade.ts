@@ -24,12 +24,16 @@ export interface Marking {
   };
   /** The partial credit for a wrong answer, from 0 to 1. */
   readonly share?: number;
+  /** The count that `share` is the quotient of. Undefined if nothing counts towards a score. */
+  readonly scoredBy?: CreditCount | undefined;
   /** The partial credit that an open answer may deserve. It is never counted. */
   readonly proposedShare?: number | undefined;
   /** Where the valid links of a wrong chain leave steps out. */
   readonly gaps?: readonly NamedGap[] | undefined;
   /** True if the chain is valid but lacks an endpoint, a link or a witness. */
   readonly isIncomplete?: boolean;
+  /** True if the chain would be right if its links did not have to name their witnesses. */
+  readonly lacksOnlyWitnesses?: boolean;
   /** True if the chain was read with the part's n instead of the one in its header. */
   readonly isResized?: boolean;
   /** True if an invalid proof runs from all inputs 1. Its faults then leave out its ends. */
@@ -42,6 +46,18 @@ export interface Marking {
   readonly tests?: readonly TestResult[];
   /** For an open answer: what it has in common with others that can be settled together. */
   readonly review?: ReviewCause | undefined;
+}
+
+/** How much of an answer earns partial credit. */
+export interface CreditCount {
+  readonly unit: 'links' | 'lines' | 'steps' | 'requiredLinks';
+  readonly right: number;
+  readonly of: number;
+}
+
+/** Returns partial credit together with the count that explains it, so that the two agree. */
+export function creditFor(count: CreditCount): { share: number; scoredBy: CreditCount } {
+  return { share: count.right / count.of, scoredBy: count };
 }
 
 /** Removes what partial credit has added to a marking that is open for another reason. */

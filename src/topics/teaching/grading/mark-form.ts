@@ -17,7 +17,7 @@ import { worded } from '../prose.js';
 import { FORM_LINE, isProse, MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
-import { type Marking, simpleMarking } from './grade.js';
+import { creditFor, type Marking, simpleMarking } from './grade.js';
 
 /** The text after a label on the form. */
 interface Entry {
@@ -85,7 +85,7 @@ function markLines(
       return right in part.texts.words ? `missed the answer "${right}"` : `line ${label} is wrong`;
     }),
     tally,
-    share: tally.right / tally.of,
+    ...creditFor(tally),
     content: lines.some((it) => it.named?.length)
       ? lines.map((it) => it.named).join(';')
       : undefined,

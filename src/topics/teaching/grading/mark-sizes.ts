@@ -17,16 +17,31 @@ export async function markEachSize(
   }
   const range = `for each n from ${sizeOf(part)} to ${sizeOf(sizes.at(-1)!)}`;
   let content: Marking['content'];
-  for (const task of sizes) {
+  for (const [i, task] of sizes.entries()) {
     const marking = await mark(task);
     if (marking.status !== 'right') {
       // The valid links for one size do not say how much of a general proof is right.
       const status = isPartial ? 'open' : marking.status;
-      return { ...withSizeNamed(marking, task, range), status, isResized: false, ...NO_CREDIT };
+      const lacksOnlyWitnesses =
+        marking.lacksOnlyWitnesses === true && (await areAllValid(sizes.slice(i + 1), mark));
+      const named = withSizeNamed(marking, task, range);
+      return { ...named, status, lacksOnlyWitnesses, isResized: false, ...NO_CREDIT };
     }
     content = marking.content;
   }
   return { status: 'right', faults: () => [], proven: [`a valid chain ${range}.`], content };
+}
+
+/** Whether an answer solves each of these tasks, apart from naming its witnesses. */
+async function areAllValid(
+  tasks: readonly ChainTask[],
+  mark: (task: ChainTask) => Promise<Marking>,
+): Promise<boolean> {
+  for (const task of tasks) {
+    const { status, lacksOnlyWitnesses } = await mark(task);
+    if (status !== 'right' && !lacksOnlyWitnesses) return false;
+  }
+  return true;
 }
 
 /** Says for which n an error occurs, or why that n is required if the chain is for another. */

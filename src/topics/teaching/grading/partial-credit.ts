@@ -8,12 +8,12 @@ import { gapsOf, stretchesOf, totalSteps, type ValidStretch } from './answer-gap
 import type { AnswerStep } from './answer-steps.js';
 import type { ChainTask } from './assignment.js';
 import { fairnessTest } from './fair-scores.js';
-import type { Marking } from './grade.js';
+import { type CreditCount, creditFor, type Marking } from './grade.js';
 import { stepsPerInput } from './step-distance.js';
 import { type TaskEnds, taskEnds } from './task-ends.js';
 
 type ChainCredit = Partial<
-  Pick<Marking, 'status' | 'share' | 'proposedShare' | 'gaps' | 'tally' | 'review'>
+  Pick<Marking, 'status' | 'share' | 'scoredBy' | 'proposedShare' | 'gaps' | 'tally' | 'review'>
 >;
 
 /** With more invalid links or gaps, an answer may be a list whose valid links are accidents. */
@@ -35,24 +35,39 @@ const MAY_LACK_SIGN = {
   action: 'add the ~ and grade again, or enter the points in the grade table',
 };
 
+const LACKS_WITNESSES = {
+  title: 'the proof is valid and complete, but does not name the required witnesses',
+  action: 'enter the points in the grade table',
+};
+
+/** What the checker has found out about a wrong chain, apart from its links. */
+interface ChainFindings {
+  /** The number of the first process in the answer. */
+  readonly first: number;
+  /** Describes an edit that completes an answer with variables. */
+  readonly completingEdit: string | undefined;
+  readonly lacksOnlyWitnesses: boolean;
+}
+
 /**
  * What a wrong chain earns. The lines of a worksheet's form are counted. If the student has chosen
  * the length, the credit depends on the steps that are still missing.
- * @param first the number of the first process in the answer
- * @param completingEdit describes an edit that completes an answer with variables
  */
 export function* partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
   { requirements, formLinks }: ChainTask,
-  first: number,
-  completingEdit?: string,
+  { first, completingEdit, lacksOnlyWitnesses }: ChainFindings,
 ): Work<ChainCredit> {
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
   if (steps.some((it) => it.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
-  return yield* creditForSteps(steps, model, requirements, first, completingEdit);
+
+  const credit = yield* creditForSteps(steps, model, requirements, first, completingEdit);
+  // No link counts without its witness, but a finished proof may deserve more than a fragment.
+  const needsReview = lacksOnlyWitnesses && credit.share === 0;
+  return needsReview ? { status: 'open', review: LACKS_WITNESSES } : credit;
 }
 
 /** Deducts the share of the task's steps that the valid links leave out, and at least one step. */
@@ -71,9 +86,8 @@ function* creditForSteps(
   const answerGaps = task && task.steps > 0 && (yield* gapsOf(stretches, task));
   if (!task || !answerGaps) return { status: 'open', review: NOT_MEASURABLE };
   const missing = Math.max(1, totalSteps(answerGaps));
-  const covered = (task.steps - missing) / task.steps;
-  const links = stretches.flat().reduce((sum, it) => sum + it.neighbours.size, 0) / 2;
-  const share = Math.min(covered, links / (requirements.links || links));
+  const covered: CreditCount = { unit: 'steps', right: task.steps - missing, of: task.steps };
+  const { share, scoredBy } = creditFor(cappedByLinks(covered, stretches, requirements));
   const gaps = answerGaps.map(({ from, to, steps: size }) => ({
     from: from && formatNamed(from, { first }),
     to: to && formatNamed(to, { first }),
@@ -88,13 +102,25 @@ function* creditForSteps(
   const hasBothEnds = [task.start, task.end].every(({ has }) =>
     steps.some((it) => it.execution && has(it.execution)),
   );
-  if (hasBothEnds && missing <= stepsPerInput(model.n) && covered < FAIR_FOR_A_SLIP)
+  const isHarsh = covered.right / covered.of < FAIR_FOR_A_SLIP;
+  if (hasBothEnds && missing <= stepsPerInput(model.n) && isHarsh)
     return proposal('the chain may be a short proof with one slip');
   if (!fairnessTest(requirements, model, task)(missing))
     return proposal('in this task, the missing steps may not reflect the missing work');
   if (!hasBothEnds && (yield* restsOnUnconnectedLinks(share, stretches, task)))
     return proposal('most of the points come from links that are connected to neither end');
-  return { share, gaps };
+  return { share, scoredBy, gaps };
+}
+
+/** Counts the different valid links instead, if the task requires more of them. */
+function cappedByLinks(
+  covered: CreditCount,
+  stretches: readonly ValidStretch[],
+  { links: required }: ChainRequirements,
+): CreditCount {
+  const links = stretches.flat().reduce((sum, { neighbours }) => sum + neighbours.size, 0) / 2;
+  if (!required || links / required >= covered.right / covered.of) return covered;
+  return { unit: 'requiredLinks', right: links, of: required };
 }
 
 function openWithProposal(title: string, proposedShare: number): ChainCredit {
@@ -147,5 +173,6 @@ function creditForLines(
     return isLinked && isCreditable;
   }).length;
   const of = Math.max(steps.length - 1, executions ? mostLinks : links);
-  return { tally: { unit: 'links', right, of }, share: right < of ? right / of : 0 };
+  const tally = { unit: 'links', right, of } as const;
+  return { tally, ...(right < of ? creditFor(tally) : { share: 0 }) };
 }
