@@ -1,17 +1,9 @@
 import type { CentredBox, Point } from './figure.js';
-import type { Geometry } from './geometry.js';
 
 /** The line of an arrow. */
 export interface Segment {
   readonly from: Point;
   readonly to: Point;
-}
-
-/** Whether no message passes through a box. */
-export function isClear(geometry: Geometry, place: CentredBox): boolean {
-  return !geometry.diagram.arrows.some((it) =>
-    isCrossed(place, { from: geometry.point(it.from), to: geometry.tip(it) }),
-  );
 }
 
 /**

@@ -1,6 +1,5 @@
 import type { LinePlace, RollbackArrow } from '../model/diagram.js';
 import { measure } from '../model/label.js';
-import { isClear } from './crossing.js';
 import type { CentredBox, Item, Point } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, line, text } from './items.js';
@@ -57,7 +56,7 @@ function numberPlace(geometry: Geometry, rollback: RollbackArrow): CentredBox {
   const places = [0.5, 0.35, 0.65, 0.2, 0.8].map((fraction) =>
     badge(along(first, second, fraction), `${rollback.step}`, geometry.metrics.small),
   );
-  return places.find((it) => isClear(geometry, it)) ?? places[0]!;
+  return places.find((it) => geometry.isClear(it)) ?? places[0]!;
 }
 
 /** An arrow arcs above the first row, and below the others, so that it avoids most messages. */

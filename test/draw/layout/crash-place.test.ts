@@ -1,0 +1,64 @@
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { isCrossed } from '../../../src/draw/layout/crossing.js';
+import { flattened } from '../../../src/draw/layout/plane.js';
+import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import type { Execution } from '../../../src/kernel/model/execution.js';
+import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
+import { runToEnd } from '../../../src/support/work.js';
+import { draws, slowLaw } from '../../law.js';
+
+/** Executions of two rounds in which one or two processes crash. */
+function executions(n: number): fc.Arbitrary<Execution> {
+  const processes = [...Array(n).keys()];
+  const crash = fc.nat(n - 1).chain((process) =>
+    fc.record({
+      process: fc.constant(process),
+      round: fc.integer({ min: 1, max: 2 }),
+      reaches: fc.subarray(processes.filter((other) => other !== process)),
+    }),
+  );
+  const crashes = fc.uniqueArray(crash, {
+    minLength: 1,
+    maxLength: 2,
+    selector: ({ process }) => process,
+  });
+  return crashes.map((chosen) => ({
+    inputs: processes.map(() => 0),
+    crashes: chosen.toSorted((a, b) => a.process - b.process),
+  }));
+}
+
+const rows = fc.integer({ min: 4, max: 9 }).chain((n) =>
+  fc.array(executions(n), { minLength: 2, maxLength: 9 }).map((row) => ({
+    model: { n, f: 2, rounds: 2 },
+    steps: row.map((execution, i) => ({
+      execution,
+      index: BigInt(i),
+      name: undefined,
+      witness: undefined,
+    })),
+  })),
+);
+
+slowLaw([rows, fc.boolean(), fc.integer({ min: 345, max: 900 })], { numRuns: draws(300) })(
+  'no arrow runs through a crash, and only among many arrows does one pass behind it',
+  (excerpt, drawsAll, width) => {
+    const options = { marks: false, messages: drawsAll ? 'all' : undefined } as const;
+    const table = runToEnd(chainFigure(excerpt, 'strip', options));
+    const items = flattened(tableFigure(table, { width, legend: false }).items);
+    const arrows = items.flatMap((item) =>
+      item.kind === 'line' && ['message', 'lost', 'crowded'].includes(item.role) ? item : [],
+    );
+
+    for (const [i, item] of items.entries()) {
+      if (item.kind !== 'cross') {
+        continue;
+      }
+      const square = { at: item.at, width: 1.98 * item.radius, height: 1.98 * item.radius };
+      const isBacked = items[i - 1]?.role === 'paper';
+      expect(arrows.some((arrow) => isCrossed(square, arrow))).toBe(isBacked);
+      expect(isBacked && excerpt.model.n <= 5).toBe(false);
+    }
+  },
+);
