@@ -95,7 +95,11 @@ test('a solution names every witness, and in text it is the figure without blank
   const { svg } = await layoutOf(`${ASSIGNMENT} --solution`);
   expect(svg).toContain('box says p1, p2, p3');
   expect(svg).not.toContain('left blank');
-  expect(await drawn(`${ASSIGNMENT} --solution`)).toBe(await drawn('-n 4 -f 1 --strip 0..7'));
+
+  const text = await drawn(`${ASSIGNMENT} --solution`);
+  const remark = 'Any other witness of a link is also right.\n';
+  expect(text).toContain(remark);
+  expect(text.replace(remark, '')).toBe(await drawn('-n 4 -f 1 --strip 0..7'));
 });
 
 test('a note says how to get larger blanks if the chain is too long for them', async () => {

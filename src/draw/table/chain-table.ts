@@ -13,6 +13,10 @@ export interface Table {
   readonly claim?: string | undefined;
   /** The paragraphs above the rows. */
   readonly lead: readonly string[];
+  /** Says what a cell is. It follows the lead's first paragraph, or is on the first row's slide. */
+  readonly cellNote?: string | undefined;
+  /** What students put into the blanks or, in a key, which other answers are right. */
+  readonly instructions?: string | undefined;
   /** What the diagrams leave out. Like the legend, the notes are needed to read them. */
   readonly notes: readonly string[];
   /** The author's definitions, each of which gets a line below the lead. */
@@ -34,6 +38,8 @@ export interface ChainTable extends Table {
   readonly penCells?: number | undefined;
   /** The same chain for slides, with a row for each link. */
   readonly scenes?: (() => ChainTable) | undefined;
+  /** In a table for slides, the rows that show the whole chain before the last row. */
+  readonly recap?: readonly TableRow[] | undefined;
   /** Replaces the table in the two text formats. */
   readonly inText?: (() => ChainTable | Picture) | undefined;
 }
@@ -114,12 +120,17 @@ export function fitsBox(answer: string): boolean {
   return answer.replace(/\bp\d\b/g, 'p').length <= 8;
 }
 
-type TableProse = Pick<Table, 'kind' | 'lead' | 'notes' | 'definitions'>;
+type TableProse = Pick<
+  Table,
+  'kind' | 'lead' | 'cellNote' | 'notes' | 'definitions' | 'instructions'
+>;
 
 /** The paragraphs that a reader needs first. Those of a proof include the notes. */
-export function openingOf({ kind, lead, notes, definitions = [] }: TableProse): readonly string[] {
+export function openingOf(table: TableProse): readonly string[] {
+  const { kind, cellNote, notes, definitions = [], instructions = '' } = table;
+  const lead = table.lead.map((words, i) => (i === 0 && cellNote ? `${words} ${cellNote}` : words));
   const last = [...lead.slice(-1), ...(kind === 'chain-table' ? [] : notes.map(sentenceOf))];
-  return [...lead.slice(0, -1), last.join(' '), ...definitions].filter(Boolean);
+  return [...lead.slice(0, -1), last.join(' '), ...definitions, instructions].filter(Boolean);
 }
 
 /** The notes that follow a chain's legend, where they cannot move the cells of a question. */
@@ -138,6 +149,8 @@ export function withTableCaption<T extends ChainTable | ProofTable>(table: T, ca
     ...table,
     claim: undefined,
     lead: [],
+    cellNote: undefined,
+    instructions: undefined,
     // In a chain's table, these lines say which executions it shows.
     definitions: caption && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
     rows: table.rows.map((row) => (row.role === 'close-up' ? { ...row, remark: undefined } : row)),

@@ -4,7 +4,8 @@ import { accessible, escapeMermaid } from '../render/mermaid.js';
 import { headingOf, type ProofTable, type TableCell } from './chain-table.js';
 
 /** A flowchart with one subgraph per row. The opened ≈ is a thick line. */
-export function tableMermaid({ title, rows, sketchNote, contradiction }: ProofTable): string {
+export function tableMermaid(table: ProofTable): string {
+  const { title, rows, sketchNote, instructions, contradiction } = table;
   const body = rows.flatMap((row, r) => [
     `subgraph l${r}["${escapeMermaid(headingOf(row) || ' ')}"]`,
     'direction LR',
@@ -17,10 +18,11 @@ export function tableMermaid({ title, rows, sketchNote, contradiction }: ProofTa
     ...(r > 0 ? [`l${r - 1} --> l${r}`] : []),
   ]);
   const note = sketchNote ? [`sketch["${escapeMermaid(sketchNote)}"]`] : [];
+  const task = instructions ? [`task["${escapeMermaid(instructions)}"]`] : [];
   const end = contradiction
     ? [`l${rows.length - 1} --> result["${escapeMermaid(contradiction)}"]`]
     : [];
-  const lines = ['flowchart TB', accessible('accTitle', title), ...note, ...body, ...end];
+  const lines = ['flowchart TB', accessible('accTitle', title), ...note, ...task, ...body, ...end];
   return `${lines.join('\n  ')}\n`;
 }
 

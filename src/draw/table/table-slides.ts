@@ -36,27 +36,60 @@ export function chainSlides(chain: ChainTable, slide: Room, legend: boolean): re
   const table = chain.scenes?.() ?? chain;
   const notes = [...(table.definitions ?? []), footnoteOf(table)];
   const isShort = table.rows.length === 1;
-  const rows = table.rows.map((row) => {
+  const withWords = (row: TableRow): TableRow => {
     const words = [row.remark?.shown, table.caption, ...(isShort ? notes : [])];
     return { ...row, remark: tableWords(words.filter(Boolean).join(' ')) };
-  });
+  };
+  const rows = table.rows.map(withWords);
+  const recap = table.recap?.map(withWords);
+
+  // The cells stay in place from one link to the next. The recap needs the legend's room.
+  const series = recap
+    ? [
+        { rows: rows.slice(0, -1), legend },
+        { rows: recap, legend: false },
+        { rows: rows.slice(-1), legend },
+      ]
+    : [{ rows, legend }];
   const definitions = isShort ? [] : notes;
-  return tableSlides({ ...table, rows, definitions, notes: [], caption: undefined }, slide, legend);
+  return seriesSlides({ ...table, definitions, notes: [], caption: undefined }, series, slide);
 }
 
 /** One slide for each row, between those for the opening and the closing words. */
 export function tableSlides(table: Table, slide: Room, legend: boolean): readonly Figure[] {
+  // The opening slides have no cells to explain.
+  const rows = table.rows.map((row, i) => (i === 0 ? withNote(row, table.cellNote) : row));
+  const series = rows.map((row) => ({ rows: [row], legend }));
+  return seriesSlides({ ...table, cellNote: undefined }, series, slide);
+}
+
+/** Starts a row's explanation with a note, if there is one. */
+function withNote(row: TableRow, note: string | undefined): TableRow {
+  if (note === undefined) {
+    return row;
+  }
+  const { solution = '', shown = '' } = row.explanation ?? {};
+  const explanation = tableWords(`${note} ${solution}`.trim(), `${note} ${shown}`.trim());
+  return { ...row, explanation };
+}
+
+/** Consecutive rows whose cells have one size. */
+interface Series {
+  readonly rows: readonly TableRow[];
+  readonly legend: boolean;
+}
+
+/** Puts the slides for a table's opening and closing words around those for the series. */
+function seriesSlides(table: Table, series: readonly Series[], slide: Room): readonly Figure[] {
   const room = { width: slide.width - 2 * MARGIN, height: slide.height - 2 * MARGIN };
   const grid = tableGrid(table.rows.slice(0, 1), {
     width: room.width,
     zoom: ZOOM.words,
     spacing: USUAL,
   });
-  // The cells of a chain stay in place from one link to the next.
-  const series = table.kind === 'chain-table' ? [table.rows] : table.rows.map((row) => [row]);
   const slides = [
     ...wordSlides(paragraph(table.claim, grid, 'heading'), openingOf(table), grid),
-    ...series.flatMap((rows) => rowSlides({ ...table, rows }, room, legend)),
+    ...series.flatMap(({ rows, legend }) => rowSlides({ ...table, rows }, room, legend)),
     ...wordSlides(framedParagraph(table.contradiction, grid), [table.caption ?? ''], grid),
   ];
   return slides.map((it) => {
@@ -94,7 +127,7 @@ function rowSlides(table: Table, room: Room, legend: boolean): readonly Block[] 
   if (table.kind === 'chain-table' && smallest.some(isTooWide))
     return rows.flatMap((row) =>
       pictureSlides(
-        tablePicture({ ...table, lead: [], definitions: [], rows: [row] }),
+        tablePicture({ ...table, lead: [], definitions: [], instructions: undefined, rows: [row] }),
         room,
         legend,
       ),

@@ -44,8 +44,14 @@ export function asPattern(parsed: ParsedExecution, text: string, at: number): Ex
 
 /** The name that a text is, if that is one of the textbook's, such as `alpha_1^2` or `β_j^0`. */
 export function textbookNameIn(text: string): NamePattern | undefined {
+  const name = nameIn(text);
+  return name && isTextbookName(name) ? name : undefined;
+}
+
+/** Parses a text that is only a name, such as `A_1`. Returns undefined for anything else. */
+export function nameIn(text: string): NamePattern | undefined {
   const parsed = parseTyped(text);
   if (parsed.kind !== 'pattern' || parsed.pattern.failures.length > 0) return undefined;
   const { start } = parsed.pattern;
-  return start.kind === 'name' && isTextbookName(start) ? start : undefined;
+  return start.kind === 'name' ? start : undefined;
 }

@@ -1,8 +1,9 @@
 import type { ChainTable } from '../../draw/table/chain-table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Work } from '../../support/work.js';
-import { asksSimilarity, hasBlanks, hides, withoutBlanks } from './hidden-parts.js';
+import { asksSimilarity, hasBlanks, hides } from './hidden-parts.js';
 import { chainTable } from './table/chain-table.js';
+import { exerciseTable } from './table/exercise-table.js';
 import type { TableOptions } from './table/planned-row.js';
 import { MAX_QUESTION_EXECUTIONS, questionTable } from './table/question-table.js';
 import { executionTable, linkTable, similarityQuestion } from './table/small-tables.js';
@@ -19,11 +20,15 @@ export function* chainFigure(
   if (arrangement === 'strip' && isQuestionForPen(excerpt, options)) {
     return yield* questionTable(excerpt, options);
   }
-  if (options.solution) {
-    const solved = { ...withoutBlanks(options), solvedIndices: options.blankIndices };
-    return yield* chainFigure(excerpt, arrangement, solved);
-  }
+  const build = (shown: TableOptions) => usualTable(excerpt, arrangement, shown);
+  return yield* exerciseTable(excerpt, build, options);
+}
 
+function* usualTable(
+  excerpt: Excerpt,
+  arrangement: Arrangement,
+  options: TableOptions,
+): Work<ChainTable> {
   if (asksSimilarity(excerpt, options)) return similarityQuestion(excerpt, options);
   if (arrangement === 'strip') return yield* chainTable(excerpt, options);
   return arrangement === 'link' ? linkTable(excerpt, options) : executionTable(excerpt, options);

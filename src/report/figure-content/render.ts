@@ -1,4 +1,5 @@
 import { captioned, captionedSlides } from '../../draw/layout/caption.js';
+import { forCopier } from '../../draw/layout/copier.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
@@ -8,11 +9,12 @@ import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
 import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
 import type { PictureFormat } from './formats.js';
+import { type HidingOptions, isForCopier } from './hidden-parts.js';
 import { type ScalingOptions, scaledSvg, scaledTikz } from './scaled-figure.js';
 import { characterNotes } from './tex-notes.js';
 
 /** How to render a figure. PNG and PDF are rendered as SVG here, and converted later. */
-export interface Rendering extends ScalingOptions {
+export interface Rendering extends ScalingOptions, HidingOptions {
   readonly format: PictureFormat;
   readonly legend?: SheetOptions['legend'];
   /** Replaces the title, and shows it above the figure. An empty title shows none. */
@@ -77,6 +79,7 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
   const { format, legend } = rendering;
   const kind = kindOf(frame.body);
   const style = { ascii: format === 'ascii', legend: legend !== false, legendWords: legend };
+  const layOut = (width?: number) => inked(layOutFrame(frame, { ...style, width }), rendering);
 
   switch (format) {
     case 'text':
@@ -87,11 +90,11 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
     case 'beamer':
       return renderSlides(frame, style, rendering);
     case 'tikz':
-      return scaledTikz((width) => layOutFrame(frame, { ...style, width }), kind, rendering);
+      return scaledTikz(layOut, kind, rendering);
     case 'svg':
     case 'png':
     case 'pdf':
-      return scaledSvg((width) => layOutFrame(frame, { ...style, width }), kind, rendering);
+      return scaledSvg(layOut, kind, rendering);
   }
 }
 
@@ -134,7 +137,8 @@ function renderSlides(
   rendering: Rendering,
 ): string {
   const bare = (room: Room) => kindOf(body).slides(body, room, style);
-  const layOut = caption ? (room: Room) => captionedSlides(bare, caption, room) : bare;
+  const slides = caption ? (room: Room) => captionedSlides(bare, caption, room) : bare;
+  const layOut = (room: Room) => slides(room).map((slide) => inked(slide, rendering));
   return beamer(title, layOut, { ...rendering, width: slideWidth(rendering) });
 }
 
@@ -144,6 +148,11 @@ function slideWidth({ width }: Rendering): number | string | undefined {
     return width.length;
   }
   return width?.kind === 'length' ? width.points : undefined;
+}
+
+/** Gives an exercise black lines, whatever its kind of figure. */
+function inked(figure: Figure, rendering: Rendering): Figure {
+  return isForCopier(rendering, rendering.theme) ? forCopier(figure) : figure;
 }
 
 function layOutFrame({ body, title, caption }: Frame, style: RenderStyle): Figure {

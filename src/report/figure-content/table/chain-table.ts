@@ -1,5 +1,5 @@
 import { stripTitle } from '../../../draw/model/picture.js';
-import type { ChainTable } from '../../../draw/table/chain-table.js';
+import { type ChainTable, type TableRow, tableWords } from '../../../draw/table/chain-table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { once } from '../../../support/collections/lazy.js';
 import { count, plural } from '../../../support/text/count.js';
@@ -40,14 +40,20 @@ export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<Chain
   const table = excerptTable(excerpt, { title, steps, lead, rows, caption }, options);
 
   const isChain = steps.length > 1 && steps.slice(1).every((step) => step.relation);
-  const scenes = isChain ? once(() => slidesTable(excerpt, steps, decided, options)) : undefined;
+  const scenes = isChain
+    ? once(() => slidesTable(excerpt, steps, rows, decided, options))
+    : undefined;
   return { ...table, rowsWithin, scenes };
 }
 
-/** Builds the same chain for slides, with a row for each link. */
+/**
+ * Builds the same chain for slides, with a row for each link. A proof of one round is short enough
+ * to be shown as a whole too.
+ */
 function slidesTable(
   excerpt: Excerpt,
   steps: readonly ChainStep[],
+  stages: readonly TableRow[],
   decided: ChainDecisions,
   options: TableOptions,
 ): ChainTable {
@@ -64,7 +70,17 @@ function slidesTable(
     ...(opening ? nameDefinitions(excerpt, steps, names) : []),
   ]);
   const title = titleOf(excerpt, steps, decided);
-  return excerptTable(excerpt, { title, steps, lead, rows }, options);
+  const recap = closing && model.rounds === 1 ? stages.map(recapRow) : undefined;
+  return { ...excerptTable(excerpt, { title, steps, lead, rows }, options), recap };
+}
+
+/** Labels a row of the chain's table as a part of the whole chain. */
+function recapRow(row: TableRow, i: number, { length }: readonly TableRow[]): TableRow {
+  if (row.isWordless) {
+    return row;
+  }
+  const part = length > 1 ? `The whole chain (${i + 1}/${length})` : 'The whole chain';
+  return { ...row, label: tableWords(present([part, row.label?.shown]).join('. ')) };
 }
 
 /** Returns the decisions that the figure of a chain may show. */

@@ -4,8 +4,10 @@ import type { Execution } from '../../../kernel/index.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { hasBlanks } from '../hidden-parts.js';
 import { highlightedWitness } from '../shown-links.js';
 import { hasFailure, indexedNames, type NameScope, nameDefinitions } from '../step-titles.js';
+import { otherAnswers, taskOf } from './instructions.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
 import { undrawnNotes } from './undrawn-notes.js';
@@ -39,9 +41,13 @@ export function proofTable(
   const built = rows.map((it) => tableRow({ ...it, steps: it.steps.map(titled) }, model, options));
   // The notes are above the rows, so a question needs the same ones as its key.
   const diagrams = built.flatMap((row) => row.cells.map((it) => (it.solution ?? it).diagram));
+  const instructions = options.solution
+    ? otherAnswers(steps.map(titled), scope, options)
+    : taskOf(built, options);
   const table = {
     ...words,
     lead: [...words.lead, ...nameDefinitions(scope, steps, names)],
+    instructions: hasBlanks(options) ? instructions : undefined,
     notes: undrawnNotes(diagrams, options),
     rows: built,
   };

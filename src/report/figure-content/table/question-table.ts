@@ -11,10 +11,13 @@ import { compare } from '../../../similarity/link/comparison.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import type { Work } from '../../../support/work.js';
-import { isBlank, withoutBlanks } from '../hidden-parts.js';
+import { isBlank } from '../hidden-parts.js';
+import { isWordless } from '../wordless.js';
 import { chainSteps } from './chain-steps.js';
 import { chainTable, shownDecisions } from './chain-table.js';
 import { columnsOf, excerptTable } from './excerpt-table.js';
+import { exerciseTable } from './exercise-table.js';
+import { otherExecutions, taskOf } from './instructions.js';
 import type { PlannedRow, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
 
@@ -63,7 +66,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
     ? solved(question, excerpt, options)
     : { row: question, notes: [] };
   const argument = [...usual.lead, ...(isCarried ? [LINK_RULE] : [])].join(' ');
-  const lead = [argument, taskOf(cells, options)].filter(Boolean);
+  const lead = [argument, taskOf([question], options)].filter(Boolean);
   const caption = isCarried ? (decided.conclusion ?? OUTLOOK) : undefined;
   const content = { title: usual.title, lead, caption, steps };
   const table = excerptTable(excerpt, { ...content, rows: [shown.row] }, unmarked);
@@ -72,29 +75,23 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const rules = excerptTable(excerpt, { ...content, rows: [question] }, unmarked).notes;
   const solutionRules = table.notes.filter((note) => !rules.includes(note));
 
-  const filledIn = { ...withoutBlanks(options), solvedIndices: options.blankIndices };
-  const elsewhere = options.solution ? yield* chainTable(excerpt, filledIn) : usual;
+  const hasKeyWords = options.solution && !isWordless(options);
+  const alternatives = hasKeyWords ? otherExecutions(chain, excerpt, options) : undefined;
+
+  const elsewhere = yield* exerciseTable(excerpt, (shown) => chainTable(excerpt, shown), options);
   return {
     ...table,
     // Students must know which messages are left out before they draw.
     lead: [...table.lead, ...rules.map(sentenceOf)],
-    notes: [...solutionRules.map((rule) => `in this solution, ${rule}`), ...shown.notes],
+    notes: [
+      ...solutionRules.map((rule) => `in this solution, ${rule}`),
+      ...shown.notes,
+      ...(alternatives ? [alternatives] : []),
+    ],
     hasLargeCells: true,
     scenes: elsewhere.scenes,
     inText: () => elsewhere,
   };
-}
-
-/** Says what students put into each kind of blank. */
-function taskOf(cells: readonly TableCell[], { values }: TableOptions): string {
-  const inputs = values === false ? '' : 'write the inputs in the circles, and ';
-  const frames = `In each heavy frame, ${inputs}draw the messages and any failure.`;
-  // Every question allows for a link without a witness, so the task does not give one away.
-  const boxes = 'In each box, name any one witness, or write “none” if the link has no witness.';
-
-  const hasFrames = cells.some(({ isAnswer }) => isAnswer);
-  const hasBoxes = cells.some(({ relation }) => relation?.kind === 'asked');
-  return [hasFrames && frames, hasBoxes && boxes].filter(Boolean).join(' ');
 }
 
 /** Adds the reason to a decision that the links have carried. A contradiction has its own words. */

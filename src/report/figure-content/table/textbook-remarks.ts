@@ -26,7 +26,7 @@ export function textbookWords(
   const crashes = count(f, 'crash', 'crashes');
   const plan =
     `Suppose that ${count(rounds, 'round')} ${plural(rounds, 'is', 'are')} enough. ` +
-    'Each box is an execution. A process decides from its view: its input and the messages that ' +
+    'A process decides from its view: its input and the messages that ' +
     'it receives. A link (∼) names a witness, which never crashes and has the same view on both ' +
     'sides, so by agreement both executions decide the same value. A ≈ is a chain of several ' +
     `links. We change every input from ${zero} to ${one}, and first silence whoever would report ` +

@@ -1,0 +1,97 @@
+import type { ChainTable, TableCell, TableRow } from '../../../draw/table/chain-table.js';
+import { nameIn, textbookNameIn } from '../../../model/notation/parse.js';
+import { list } from '../../../support/text/list.js';
+import { hides } from '../hidden-parts.js';
+import { type NameScope, redefinesTextbookNames } from '../step-titles.js';
+import type { PlannedStep, TableOptions } from './planned-row.js';
+
+/* What a figure with blanks tells students to do, and what its key tells the grader to accept. */
+
+const OTHER_WITNESSES = 'Any other witness of a link is also right.';
+
+/** Says what students put into each kind of blank in these rows. */
+export function taskOf(rows: readonly TableRow[], options: TableOptions): string {
+  const cells = rows.flatMap((row) => row.cells);
+  const isForPen = rows.some((row) => row.isQuestion);
+
+  const frame = isForPen ? 'heavy frame' : 'empty diagram';
+  const circles = isForPen ? ' in the circles' : '';
+  const inputs = options.values === false ? '' : `write the inputs${circles}, and `;
+  const executions = `In each ${frame}, ${inputs}draw the messages and any failure.`;
+
+  const hasEmptyCells = cells.some(({ summary }) => summary === undefined);
+  return [hasEmptyCells && executions, witnessTask(cells, isForPen)].filter(Boolean).join(' ');
+}
+
+function witnessTask(cells: readonly TableCell[], isForPen: boolean): string | undefined {
+  const blanks = cells.flatMap(({ relation }) => (relation?.kind === 'asked' ? relation : []));
+  if (blanks.length === 0) {
+    return undefined;
+  }
+  if (blanks.some(({ isSignBlank }) => isSignBlank)) {
+    return 'In the blank, write whether the two executions are similar. If so, name a witness.';
+  }
+  const place = isForPen ? 'each box' : 'the blank of each link';
+  // Every question allows for a link without a witness, so the task does not give one away.
+  const none = 'write “none” if the link has no witness';
+  return `In ${place}, name a witness (any one will do), or ${none}.`;
+}
+
+/** What the key of a question needs to know about one of its executions. */
+type AskedStep = Pick<PlannedStep, 'index' | 'name' | 'askedName' | 'decision'>;
+
+/** Says which other answers are right, for a key that names only one witness of each link. */
+export function otherAnswers(
+  steps: readonly AskedStep[],
+  scope: NameScope,
+  options: TableOptions,
+): string {
+  const executions = otherExecutions(steps, scope, options);
+  const sentences = [executions && `${executions}.`, options.blankWitnesses && OTHER_WITNESSES];
+  return sentences.filter(Boolean).join(' ');
+}
+
+/**
+ * Says that a blank has other right answers, as a sentence without its full stop. It returns
+ * undefined if each blank has a title that determines its execution.
+ */
+export function otherExecutions(
+  steps: readonly AskedStep[],
+  scope: NameScope,
+  options: TableOptions,
+): string | undefined {
+  const titleOf = ({ name = '', askedName = name }: AskedStep): string => askedName;
+  const blanks = steps.filter(({ index }) => options.blankIndices?.has(index));
+  const open = blanks.filter((step) => !isDefinedName(titleOf(step), scope));
+  if (open.length === 0 || hides(options, 'contents')) {
+    return undefined;
+  }
+
+  const titles = [...new Set(open.map(titleOf))];
+  const which = open.length === blanks.length ? 'each blank execution' : list(titles);
+  const usesValidity = open.some(
+    ({ decision }) => decision?.reason === 'validity' || decision?.required !== undefined,
+  );
+  const validity = usesValidity ? ', and the argument from validity still applies' : '';
+  return `For ${which}, another execution in the model is also right if its links hold${validity}`;
+}
+
+/** Whether the textbook or the author's file says which execution has this title. */
+function isDefinedName(title: string, { definitions }: NameScope): boolean {
+  if (textbookNameIn(title) && !redefinesTextbookNames(definitions)) {
+    return true;
+  }
+  const name = nameIn(title);
+  return name !== undefined && definitions?.isOwn(name) === true;
+}
+
+/** Adds instructions to a table, and to its versions for slides and for text. */
+export function withInstructions(table: ChainTable, instructions: string): ChainTable {
+  const { scenes, inText } = table;
+  const instructed = <Version>(version: Version): Version => ({ ...version, instructions });
+  return {
+    ...instructed(table),
+    scenes: scenes && (() => instructed(scenes())),
+    inText: inText && (() => instructed(inText())),
+  };
+}
