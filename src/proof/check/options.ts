@@ -13,6 +13,8 @@ export interface ChainCheckOptions extends ChainRequest {
    * that chain to the kernel.
    */
   readonly gaps: 'reject' | 'decide' | 'check';
+  /** The requests for the other sizes of a range. An offered edit must harm none of them. */
+  readonly otherSizes?: (() => readonly ChainRequest[]) | undefined;
   /** Whether to read even a plain chain as separate statements. */
   readonly asStatements?: boolean | undefined;
   /** Whether a proof must start at α^0, for a caller that tries each direction itself. */

@@ -1,3 +1,5 @@
+import type { Model } from '../../kernel/model/model.js';
+
 /** Ends a part of a search. Not a `LimitReached`, which a check would take for its own. */
 class OutOfWork extends Error {}
 
@@ -11,6 +13,11 @@ export class FixBudget {
   spend(units: number): void {
     if (this.#left - units < this.#reserved) throw new OutOfWork();
     this.#left -= units;
+  }
+
+  /** Charges for some steps. Larger executions take longer to build and to compare. */
+  spendSteps(steps: number, { n, rounds }: Model): void {
+    this.spend(steps * Math.max(1, (n * rounds * Math.ceil(n / 32)) / 8));
   }
 
   /** Runs a part of the search with a share of what is left. Undefined if that is not enough. */

@@ -6,11 +6,14 @@ import type { IndexValues } from '../../model/notation/index-expression.js';
 import { executionKey } from '../../model/notation/same-execution.js';
 import type { LinkTest } from '../../similarity/link/link-test.js';
 import { Reading } from '../../support/input/reading.js';
+import type { Work } from '../../support/work.js';
 import { LabelReader } from '../read/labels.js';
 import type { ReadStep, Unreadable } from '../read/step.js';
 import { type EllipsisRule, StepBuilder } from '../read/step-builder.js';
 import type { ParsedTerm } from '../read/terms.js';
+import { constraintsOf, variablesIn } from '../statements/instances.js';
 import type { ChainStatement } from '../statements/statement.js';
+import type { FixBudget } from './budget.js';
 
 /** The keys of the executions on both sides of a sign. */
 export type KeyPair = readonly [before: string, after: string];
@@ -25,6 +28,9 @@ export interface SignState {
   readonly failures: KeyPair[];
 }
 
+/** The search for an instance pauses after about as much work as this many steps. */
+const FRUITLESS_STEPS = 200;
+
 const KEYS = new WeakMap<Execution, string>();
 
 /** Caches `executionKey`, because the candidate edits share most of their executions. */
@@ -38,24 +44,40 @@ function cachedKey(execution: Execution, { rounds }: Model): string {
 export class SignStates {
   /** One for each term. The first has no sign, but is false if its execution does not exist. */
   readonly signs: readonly SignState[];
+  /** The number of instances so far. */
+  instances = 0;
   readonly #reading: Reading;
   readonly #labels = new LabelReader({ labels: 'none' });
 
-  /** @param spend charges for a number of steps, before they are built */
   constructor(
     readonly statement: ChainStatement,
     readonly definitions: Definitions,
     readonly test: LinkTest,
-    readonly spend: (steps: number) => void,
+    readonly budget: FixBudget,
   ) {
     this.signs = statement.terms.map(() => ({ isFalse: false, links: [], gaps: [], failures: [] }));
     this.#reading = new Reading(false, definitions.first);
   }
 
-  /** Adds the instance with these values. */
-  add(variables: IndexValues | undefined): void {
+  /** Adds each instance, until `isEnough` holds. A statement without instances is false. */
+  *evaluate(isEnough?: (signs: readonly SignState[]) => boolean): Work<readonly SignState[]> {
+    const { statement, definitions, signs } = this;
+    for (const assignment of definitions.assignments.of(constraintsOf(statement, definitions))) {
+      yield 0;
+      if (assignment === undefined) {
+        this.budget.spendSteps(FRUITLESS_STEPS, this.test.model);
+        continue;
+      }
+      this.#add(variablesIn(statement, assignment));
+      if (isEnough?.(signs)) break;
+    }
+    return this.instances > 0 ? signs : signs.map((sign) => ({ ...sign, isFalse: true }));
+  }
+
+  #add(variables: IndexValues | undefined): void {
     const { terms } = this.statement;
-    this.spend(terms.length);
+    this.instances++;
+    this.budget.spendSteps(terms.length + 1, this.test.model);
     const builder = new StepBuilder(
       this.definitions,
       this.#reading,
@@ -75,7 +97,7 @@ export class SignStates {
   }
 
   readonly #statesLinks: EllipsisRule = (ellipsis) => {
-    this.spend(2 * ellipsis.length);
+    this.budget.spendSteps(2 * ellipsis.length, this.test.model);
     return ellipsis.obstacle(this.test) === undefined;
   };
 

@@ -1,15 +1,13 @@
-import type { Definitions } from '../../model/notation/definitions.js';
 import { LinkTest } from '../../similarity/link/link-test.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import type { ParsedTerm } from '../read/terms.js';
-import { constraintsOf, variablesIn } from '../statements/instances.js';
 import { placeOf, type StatementText } from '../statements/read-statements.js';
 import { type ChainStatement, isOnLine } from '../statements/statement.js';
 import { OUTCOMES } from './offer.js';
 import { type SignState, SignStates } from './sign-states.js';
-import { compareScores, DraftSurvey, isTrivial, type SurveyedSign } from './survey.js';
+import { compareScores, DraftSurvey, type SurveyedSign } from './survey.js';
 import type { FixTrials } from './trials.js';
 
 /** The maximum number of unreadable lines that are left out. */
@@ -62,7 +60,7 @@ export class Surveyor {
     while (unreadable.length <= MAX_UNREADABLE) {
       const text = await this.trials.statements(lines);
       if (text.kind === 'statements') {
-        const signs = await this.trials.perform(withinLimit(this.#signsOf(text, edits)), 1);
+        const signs = await this.trials.perform(withinLimit(this.#signsOf(text, edits)), 0);
         const isKnown = signs && !(signs instanceof LimitReached);
         return isKnown ? new DraftSurvey(signs, unreadable, this.trials.model) : undefined;
       }
@@ -77,11 +75,11 @@ export class Surveyor {
     return undefined;
   }
 
-  /** Whether an edited draft has got further, without a sign that has become empty of meaning. */
+  /** Whether an edited draft has got further, without a lost sign or a new unproven ≈. */
   isProgress(edited: DraftSurvey): boolean {
     const isWeakened = [...this.original.signs].some(([id, before]) => {
       const after = edited.signs.get(id);
-      if (after === undefined || (isTrivial(after) && !isTrivial(before))) return true;
+      if (after === undefined) return true;
       // A ≈ is nearly always true, so it counts only if the stated links establish it.
       return after.term.sign !== before.term.sign && edited.isUnproven(after);
     });
@@ -92,11 +90,7 @@ export class Surveyor {
   achievement(edited: DraftSurvey): string | undefined {
     const saysLess = [...this.original.signs].some(([id, sign]) => {
       const changed = edited.signs.get(id)!;
-      const losesLinks = !sign.isFalse && 2 * changed.links.length < sign.links.length;
-      return (
-        losesLinks ||
-        (changed.gaps.length > 0 && sign.gaps.length === 0 && edited.isUnproven(changed))
-      );
+      return changed.gaps.length > 0 && sign.gaps.length === 0 && edited.isUnproven(changed);
     });
     if (saysLess) return undefined;
     const before = this.original.signs.get(this.#reported);
@@ -132,7 +126,10 @@ export class Surveyor {
       const isHopeless = this.#hopelessTest(ids);
       const key = `${context}\n${sourceOf(statement)}`;
       const states =
-        this.#known.get(key) ?? (yield* this.#statesOf(statement, definitions, isHopeless));
+        this.#known.get(key) ??
+        (yield* new SignStates(statement, definitions, this.#test, this.trials.budget).evaluate(
+          isHopeless,
+        ));
       if (isHopeless(states)) return undefined;
       this.#known.set(key, states);
       for (const [i, term] of statement.terms.entries())
@@ -152,32 +149,7 @@ export class Surveyor {
       states.some(({ isFalse }, i) => isFalse && before[i]?.isFalse === false) ||
       (failing.length > 0 && failing.every((i) => states[i]!.isFalse));
   }
-
-  *#statesOf(
-    statement: ChainStatement,
-    definitions: Definitions,
-    isHopeless: (states: readonly SignState[]) => boolean,
-  ): Work<readonly SignState[]> {
-    const states = new SignStates(statement, definitions, this.#test, (steps) =>
-      this.trials.spendSteps(steps),
-    );
-    let hasInstance = false;
-    for (const assignment of definitions.assignments.of(constraintsOf(statement, definitions))) {
-      yield 0;
-      if (assignment === undefined) {
-        this.trials.spendSteps(FRUITLESS_STEPS);
-        continue;
-      }
-      hasInstance = true;
-      states.add(variablesIn(statement, assignment));
-      if (isHopeless(states.signs)) break;
-    }
-    return hasInstance ? states.signs : states.signs.map((sign) => ({ ...sign, isFalse: true }));
-  }
 }
-
-/** The search for an instance pauses after about as much work as this many steps. */
-const FRUITLESS_STEPS = 200;
 
 function sourceOf({ terms, clauses, conditions }: ChainStatement): string {
   const lines = new Set([...terms, ...clauses].map(({ line }) => line));

@@ -19,22 +19,25 @@ export function mayFailByGuess({ faults }: FaultyChain, guesses: readonly Readin
   });
 }
 
+const ONE_EDIT = 'one edit completes the proof';
+
 /**
- * Describes a checked edit that completes a chain with variables, if the search for a fix finds
- * one. It gives away the answer, so it is only for the instructor.
+ * Says so if one edit completes a chain with variables, and quotes the edit unless it does harm.
+ * That gives away the answer, so it is only for the instructor.
  */
 export async function completingEdit(checked: RejectedChain): Promise<string | undefined> {
   if (!checked.statements?.isOneChain) {
     return undefined;
   }
-  const { findFix } = await import('../../../proof/fix/find-fix.js');
-  const tried = await findFix(checked, checked.faulty.faults[0]);
-  if (!tried?.completesProof) {
-    return undefined;
+  const { findCompletion } = await import('../../../proof/fix/find-fix.js');
+  const completion = await findCompletion(checked);
+  if (!completion?.fix) {
+    return completion && ONE_EDIT;
   }
-  const edits = tried.fix.lines.map(({ line, text }) => `line ${line}: ${visible(text.trim())}`);
-  const removals = (tried.fix.removed ?? []).map(({ line }) => `remove line ${line}`);
-  return (edits.length > 0 ? edits : removals).join('; ');
+  const { lines, removed = [] } = completion.fix;
+  const edits = lines.map(({ line, text }) => `line ${line}: ${visible(text.trim())}`);
+  const removals = removed.map(({ line }) => `remove line ${line}`);
+  return `${ONE_EDIT} (${(edits.length > 0 ? edits : removals).join('; ')})`;
 }
 
 /**

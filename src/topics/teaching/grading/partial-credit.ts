@@ -44,7 +44,7 @@ const LACKS_WITNESSES = {
 interface ChainFindings {
   /** The number of the first process in the answer. */
   readonly first: number;
-  /** Describes an edit that completes an answer with variables. */
+  /** Says that one edit completes an answer with variables, where a typo breaks many links. */
   readonly completingEdit: string | undefined;
   readonly lacksOnlyWitnesses: boolean;
 }
@@ -76,10 +76,8 @@ function* creditForSteps(
   model: Model,
   requirements: ChainRequirements,
   first: number,
-  completingEdit: string | undefined,
+  oneTypo: string | undefined,
 ): Work<ChainCredit> {
-  // A typo in a line with variables breaks a link in each of its instances.
-  const oneTypo = completingEdit && `one edit completes the proof (${completingEdit})`;
   const stretches = yield* stretchesOf(steps, model);
   if (stretches.length === 0) return oneTypo ? openWithProposal(oneTypo, 0) : { share: 0 };
   const task = taskEnds(requirements, model);

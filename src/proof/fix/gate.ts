@@ -1,0 +1,200 @@
+import { type Model, modelFault } from '../../kernel/model/model.js';
+import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
+import { once } from '../../support/collections/lazy.js';
+import type { FixEdit } from '../../support/input/diagnostic.js';
+import { editedLines, fixOf } from '../../support/input/fix.js';
+import { type Input, openInput } from '../../support/input/input.js';
+import type { Reading } from '../../support/input/reading.js';
+import { checkChain } from '../check/check-chain.js';
+import type { CheckedChain, CheckedSource } from '../check/checked-chain.js';
+import type { ChainCheckOptions } from '../check/options.js';
+import { codeOf } from '../faults/faults.js';
+import { suppliedModel } from '../requirements/requirements.js';
+import { readStatements } from '../statements/read-statements.js';
+import { FixBudget } from './budget.js';
+import { codeIn } from './draft.js';
+import { type DraftTerm, draftTerms } from './draft-terms.js';
+import { losesAnything, type Tally, tallyOf } from './tally.js';
+
+/** A chain that is to be edited, and the model in which it was checked. */
+interface EditedChain {
+  readonly source: CheckedSource;
+  readonly lines: readonly string[];
+  readonly model: Model;
+}
+
+/** Why an edit may not be offered. */
+export type Objection =
+  | { readonly kind: 'loses-comment' | 'skipped' | 'vacuous' }
+  /** In this model, the edited text fails, says less, or says more that is false. */
+  | { readonly kind: 'harms'; readonly model: Model };
+
+/** A size at which an edit must do no harm, and what the text amounts to there before the edit. */
+interface Baseline {
+  readonly model: Model;
+  readonly options: ChainCheckOptions;
+  /** Undefined if the text cannot be read at this size, or is too large to count. */
+  readonly tally: () => Promise<Tally | undefined>;
+}
+
+/** Decides whether an edit to a chain may be offered, be it a fix, a guess or a next line. */
+export class EditGate {
+  readonly #own: Baseline;
+  readonly #larger: Baseline | undefined;
+  readonly #asked = once(() => this.#askedSizes());
+  readonly #repetitions = once(() => repetitionsIn(this.chain.lines, this.chain.source));
+  /** The other sizes share a budget, because a range may have a thousand of them. */
+  readonly #budget = new FixBudget();
+
+  constructor(readonly chain: EditedChain) {
+    const { source, model } = chain;
+    const larger = { ...model, n: Math.max(model.n + 1, model.f + 2) };
+    this.#own = this.#baseline(model, source.options, new FixBudget(), 1);
+    this.#larger = modelFault(larger)
+      ? undefined
+      : this.#baseline(larger, optionsFor(source.options, larger), this.#budget, 0.5);
+  }
+
+  async admits(edits: readonly FixEdit[], completeFor: readonly number[] = []): Promise<boolean> {
+    return (await this.objectionTo(edits, completeFor)) === undefined;
+  }
+
+  /**
+   * An edit must keep every comment, and make nothing false, vacuous, skipped or unreadable. That
+   * must hold at each size that was asked for, and at a larger one if the text has variables.
+   * @param completeFor the numbers of processes for which the edited text is known to be a proof
+   */
+  async objectionTo(
+    edits: readonly FixEdit[],
+    completeFor: readonly number[] = [],
+  ): Promise<Objection | undefined> {
+    const { lines, source } = this.chain;
+    const edited = editedLines(lines, edits);
+    const input = await this.#open(edited);
+    const { text } = await readStatements(input, suppliedModel(source.options));
+    const objection = objectionToText(lines, edits, input.reading);
+    if (objection) return objection;
+
+    const tally = await tallyOf(text, source.options, new FixBudget(), 1);
+    if (await this.#isVacuous(edited, tally)) return { kind: 'vacuous' };
+
+    const sizes = [this.#own, ...(tally?.hasVariables && this.#larger ? [this.#larger] : [])];
+    for (const size of sizes.filter(({ model }) => !completeFor.includes(model.n))) {
+      if (await this.#losesAt(size, edited, size === this.#own ? tally : undefined))
+        return { kind: 'harms', model: size.model };
+    }
+    return this.#objectionInRange(edited);
+  }
+
+  /** Whether an edit adds `X ~ X`, or empties a statement. A complete proof is no excuse. */
+  async #isVacuous(edited: readonly string[], after: Tally | undefined): Promise<boolean> {
+    const repetitions = repetitionsIn(edited, this.chain.source);
+    if (repetitions > 0 && repetitions > this.#repetitions()) return true;
+    if (!after || after.emptyStatements === 0) return false;
+    return after.emptyStatements > ((await this.#own.tally())?.emptyStatements ?? 0);
+  }
+
+  /** A size that is too large to count is still checked, so no size that has passed can fail. */
+  async #objectionInRange(edited: readonly string[]): Promise<Objection | undefined> {
+    for (const { standing, ...size } of await this.#asked()) {
+      const falls = standing > 0 && standingOf(await this.#check(edited, size.options)) < standing;
+      if (falls || (await this.#losesAt(size, edited))) return { kind: 'harms', model: size.model };
+    }
+    return undefined;
+  }
+
+  /** Whether the edited text says less at a size, or more that is false, and is no proof there. */
+  async #losesAt(size: Baseline, edited: readonly string[], known?: Tally): Promise<boolean> {
+    const before = await size.tally();
+    if (before === undefined) return false;
+
+    const after = known ?? (await this.#tally(edited, size.options, new FixBudget(), 1));
+    if (after && !losesAnything(before, after, edited)) return false;
+    return (await this.#check(edited, { ...size.options, gaps: 'reject' })).status !== 'proof';
+  }
+
+  /** The sizes of a range, apart from those whose model the text does not fit. */
+  async #askedSizes(): Promise<readonly (Baseline & { readonly standing: number })[]> {
+    const { source, lines } = this.chain;
+    const sizes = [];
+    for (const request of source.options.otherSizes?.() ?? []) {
+      const options = { ...source.options, ...request };
+      const checked = await this.#check(lines, options);
+      const isMisfit =
+        checked.status === 'rejected' && codeOf(checked.faulty.faults[0]) === 'claim.model';
+      if (checked.model === undefined || isMisfit) continue;
+      const size = this.#baseline(checked.model, options, this.#budget, 0.25);
+      sizes.push({ ...size, standing: standingOf(checked) });
+    }
+    return sizes;
+  }
+
+  #baseline(model: Model, options: ChainCheckOptions, budget: FixBudget, share: number): Baseline {
+    const tally = once(() => this.#tally(this.chain.lines, options, budget, share));
+    return { model, options, tally };
+  }
+
+  async #tally(
+    lines: readonly string[],
+    options: ChainCheckOptions,
+    budget: FixBudget,
+    share: number,
+  ): Promise<Tally | undefined> {
+    const read = await readStatements(await this.#open(lines), suppliedModel(options));
+    return tallyOf(read.text, options, budget, share);
+  }
+
+  async #check(lines: readonly string[], options: ChainCheckOptions): Promise<CheckedChain> {
+    const verdictOnly = { ...options, all: false, keep: undefined, pool: undefined };
+    return checkChain(await this.#open(lines), verdictOnly);
+  }
+
+  #open(lines: readonly string[]): Promise<Input> {
+    return openInput(lines.join('\n'), this.chain.source.reading.withoutNotes());
+  }
+}
+
+/**
+ * The part of the gate that applies to any text. An edit must keep every comment, and must not hide
+ * its error by making the reader skip a line as prose.
+ * @param reading the reading of the edited text
+ */
+export function objectionToText(
+  lines: readonly string[],
+  edits: readonly FixEdit[],
+  { skippedLines }: Reading,
+): Objection | undefined {
+  const isSkipped = ({ line }: { readonly line: number }): boolean => skippedLines.has(line);
+  if (skippedLines.size > 0 && fixOf(lines, edits, '\n').lines.some(isSkipped))
+    return { kind: 'skipped' };
+
+  const edited = editedLines(lines, edits);
+  const commentOf = (line = ''): string => line.slice(codeIn(line).length).trim();
+  const keepsComment = ({ line }: FixEdit) =>
+    edited[line - 1]?.includes(commentOf(lines[line - 1]));
+  return edits.every(keepsComment) ? undefined : { kind: 'loses-comment' };
+}
+
+/** Counts the steps such as `X ~ X`. This needs only the terms, so the text may have errors. */
+function repetitionsIn(lines: readonly string[], source: CheckedSource): number {
+  const { terms } = draftTerms(lines, source);
+  const spelling = (term?: DraftTerm): string | undefined =>
+    term?.body.typed.replace(/[\s{}]/g, '');
+  const isRepeated = (term: DraftTerm, i: number): boolean =>
+    term.sign !== undefined && term.tokens.length > 0 && spelling(term) === spelling(terms[i - 1]);
+  return terms.filter(isRepeated).length;
+}
+
+/** Ranks a verdict: 2 for a proof, 1 for another text that passes, and 0 for one that fails. */
+function standingOf({ status }: CheckedChain): number {
+  if (status === 'proof') return 2;
+  return status === 'unfinished' || status === 'sketch' ? 1 : 0;
+}
+
+/** The options that check a text in a model with another number of processes than its own. */
+export function optionsFor(options: ChainCheckOptions, model: Model): ChainCheckOptions {
+  const { requirements = {} } = options;
+  const rounds = requirements.leavesRoundsOpen && { rounds: wholeBoundRounds(model) };
+  const required = requirements.model && { ...requirements.model, n: model.n, ...rounds };
+  return { ...options, processes: model.n, requirements: { ...requirements, model: required } };
+}
