@@ -56,6 +56,14 @@ const MAX_MEMBERS = 3;
 
 type LinkEnds = readonly [Execution, Execution];
 
+/** A search for the missing link among the members of some families. */
+interface NextLink {
+  readonly named: ReadonlyMap<string, NamedExecution>;
+  /** The members that the links do not reach. */
+  readonly index: NeighbourIndex;
+  readonly ends: LinkEnds | undefined;
+}
+
 /** The maximum number of inputs and receivers in the members of families that are considered. */
 const MAX_MEMBER_SIZE = 5_000_000;
 
@@ -71,25 +79,33 @@ export function findBreakOff(
   const nodes = startNode === undefined ? [] : graph.reachedFrom(startNode);
   const isReached = new Set<number | undefined>(nodes);
   if (isReached.has(graph.find(end, model.rounds))) return undefined;
-  const named = namedExecutions(file, graph, [start, end]);
   const reached = [start, ...nodes.slice(1).map((it) => graph.nodes[it]!.execution)];
-  const others = [...named.values()]
-    .map((it) => it.execution)
-    .filter(
-      (it) => !isReached.has(graph.find(it, model.rounds)) && !isSame(it, start, model.rounds),
-    );
-  const index = new NeighbourIndex(model, others);
-  const isStated = (it: Execution): boolean => graph.find(it, model.rounds) !== undefined;
-  const farthest = missingLink(reached, index);
-  // A definition may allow another crash that no statement needs, which would only be a detour.
-  const isDetour =
-    farthest && !isStated(farthest[1]) && faultyIn(farthest[1]).size > faultyIn(farthest[0]).size;
-  const joining = isDetour
-    ? firstLink([farthest[0]], index, (link) => isStated(link[1]))
-    : undefined;
-  const [from, to] = joining ?? farthest ?? [reached.at(-1)!];
-  const source = named.get(formatExecution(from))!;
-  const target = named.get(formatExecution(to ?? index.closestTo(from) ?? end))!;
+  const searchAmong = (families: readonly NamePattern[]): NextLink => {
+    const named = namedExecutions(families, definitions, graph, [start, end]);
+    const others = [...named.values()]
+      .map((it) => it.execution)
+      .filter(
+        (it) => !isReached.has(graph.find(it, model.rounds)) && !isSame(it, start, model.rounds),
+      );
+    const index = new NeighbourIndex(model, others);
+    return { named, index, ends: nextLink(reached, index, graph) };
+  };
+
+  // An author who has only used α_j^i has no name yet for the other side of an input change.
+  const families = familiesIn(file);
+  const twins = textbookTwins(families, definitions);
+  const own = searchAmong(families);
+  const { named, index, ends } =
+    own.ends || twins.length === 0 ? own : searchAmong([...families, ...twins]);
+  const [from, to] = ends ?? inputChange(reached, end, model) ?? [reached.at(-1)!];
+  const namesOf = (execution: Execution): NamedExecution =>
+    named.get(formatExecution(execution)) ?? {
+      execution,
+      names: [briefExecution(execution, definitions.first)],
+      members: [],
+    };
+  const source = namesOf(from);
+  const target = namesOf(to ?? index.closestTo(from) ?? end);
   const [here, there] = similarNames(source, target);
   const lead =
     reached.length > 1 ? `the links lead as far as ${here}` : `no stated link leaves ${here}`;
@@ -102,10 +118,51 @@ export function findBreakOff(
   const link = `${here} ~ ${there}`;
   const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
   if (skipped) return { text: `${lead}; ${link} ${skipped}` };
+  const changed = from.inputs.findIndex((input, process) => input !== to.inputs[process]);
+  const purpose =
+    changed < 0 ? '' : `, where p${changed + definitions.first}'s input has to change`;
   return {
-    text: `${lead}, and no statement gives ${link}`,
+    text: `${lead}${purpose}, and no statement gives ${link}`,
     statement: once(() => missingStatement(source.members, target.members, graph, definitions)),
   };
+}
+
+function nextLink(
+  reached: readonly Execution[],
+  index: NeighbourIndex,
+  graph: StatedGraph,
+): LinkEnds | undefined {
+  const isStated = (it: Execution): boolean => graph.find(it, index.model.rounds) !== undefined;
+  const farthest = missingLink(reached, index);
+  // A definition may allow another crash that no statement needs, which would only be a detour.
+  const isDetour =
+    farthest && !isStated(farthest[1]) && faultyIn(farthest[1]).size > faultyIn(farthest[0]).size;
+  const joining = isDetour
+    ? firstLink([farthest[0]], index, (link) => isStated(link[1]))
+    : undefined;
+  return joining ?? farthest;
+}
+
+/** The farthest link that gives a silenced process the input that it has at the end. */
+function inputChange(
+  reached: readonly Execution[],
+  end: Execution,
+  model: Model,
+): LinkEnds | undefined {
+  const from = reached.findLast((execution) => silencedIn(execution, end) !== undefined);
+  if (from === undefined) return undefined;
+  const process = silencedIn(from, end)!;
+  const to = { ...from, inputs: from.inputs.with(process, end.inputs[process]!) };
+  const isNew = !reached.some((execution) => isSame(execution, to, model.rounds));
+  return isNew && new LinkTest(model).isLink(from, to, undefined) === true ? [from, to] : undefined;
+}
+
+/** A process that sends no message, and whose input is not yet the one that it has at the end. */
+function silencedIn({ inputs, crashes }: Execution, end: Execution): number | undefined {
+  return crashes.find(
+    ({ process, round, reaches }) =>
+      round === 1 && reaches.length === 0 && inputs[process] !== end.inputs[process],
+  )?.process;
 }
 
 /** The names whose indices are closest, and then smallest, as in the lemma that would link them. */
@@ -142,9 +199,37 @@ function firstLink(
   return undefined;
 }
 
-/** The executions that a file mentions or defines, by their notation, each with its best names. */
+/** The families that a file defines, and those of the textbook that it uses. */
+function familiesIn({ text: { definitions }, lists }: FileInstances): readonly NamePattern[] {
+  const used = lists.flatMap((it) => it.statement.patterns.flatMap((own) => own?.start ?? []));
+  const textbook = used.flatMap((it) =>
+    it.kind === 'name' && isBuiltIn(it, definitions) ? textbookFamily(it) : [],
+  );
+  const families = [...definitions.all.map((it) => it.name), ...textbook];
+  return [...new Map(families.map((it) => [formatName(it), it])).values()];
+}
+
+/** β_j^i if the families have only α_j^i, and the other way round. */
+function textbookTwins(
+  families: readonly NamePattern[],
+  definitions: Definitions,
+): readonly NamePattern[] {
+  const [family, other] = families.filter(
+    (name) => name.lower.length > 0 && isBuiltIn(name, definitions),
+  );
+  if (family === undefined || other !== undefined) return [];
+  const twin = { ...family, letter: family.letter === 'α' ? 'β' : 'α' };
+  return isBuiltIn(twin, definitions) ? [twin] : [];
+}
+
+function isBuiltIn(name: NamePattern, definitions: Definitions): boolean {
+  return isTextbookName(name) && !definitions.isOwn(name);
+}
+
+/** The stated executions and the families' members, by their notation, with their best names. */
 function namedExecutions(
-  { text: { definitions }, lists }: FileInstances,
+  families: readonly NamePattern[],
+  definitions: Definitions,
   graph: StatedGraph,
   ends: readonly Execution[],
 ): ReadonlyMap<string, NamedExecution> {
@@ -160,14 +245,9 @@ function namedExecutions(
     else if (name.length === names[0]!.length && names.length < MAX_NAMES) names.push(name);
   };
   for (const text of graph.nodes) add(text.execution, text.name);
-  const used = lists.flatMap((it) => it.statement.patterns.flatMap((own) => own?.start ?? []));
-  const textbook = used.flatMap((it) =>
-    it.kind === 'name' && isTextbookName(it) && !definitions.isOwn(it) ? textbookFamily(it) : [],
-  );
-  const families = [...definitions.all.map((it) => it.name), ...textbook];
   const packed = new PackedExecution(model);
   let room = MAX_MEMBER_SIZE;
-  for (const start of new Map(families.map((it) => [formatName(it), it])).values()) {
+  for (const start of families) {
     const pattern = { start, failures: [], variables: variablesOf(indicesOf(start)), at: 0 };
     for (const { values, executions } of membersOf([pattern], definitions)) {
       room -=

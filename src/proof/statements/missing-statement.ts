@@ -27,7 +27,7 @@ export interface IndexedName {
 /** The limit on the search. A candidate or an instance counts once for each process. */
 const MAX_WORK = 100_000;
 
-/** With more indices in a link's two names, there are too many ways to choose variables. */
+/** With more indices in a link's two names, there are too many ways to try them all. */
 const MAX_INDICES = 6;
 
 /**
@@ -110,11 +110,14 @@ function* generalisations(
       letter: index.variables[0],
     })),
   );
-  if (slots.length > MAX_INDICES) {
+  const isOneFamily = new Set(members.map(({ family }) => family)).size === 1;
+  const hasManyIndices = slots.length > MAX_INDICES;
+  if (hasManyIndices && !isOneFamily) {
     return;
   }
+  const choices = hasManyIndices ? stepInFamily(slots) : indexChoices(slots, new Map(), model.n);
 
-  for (const { texts, example } of indexChoices(slots, new Map(), model.n)) {
+  for (const { texts, example } of choices) {
     const indices = texts.map((text) => new IndexSum(text));
     const patterns = members.map(({ family }) => {
       const lower = indices.splice(0, family.lower.length);
@@ -164,6 +167,18 @@ function* indexChoices(
 
   const fromTop = slot.value > 1 ? nearby('n', slot.value - n) : undefined;
   yield* startingWith(fromTop ?? String(slot.value));
+}
+
+/** Yields the choice with a variable for every index of one family, as in `A_{k,j} ~ A_{k,j+1}`. */
+function* stepInFamily(slots: readonly Slot[]): Generator<IndexChoice> {
+  const first = slots.slice(0, slots.length / 2);
+  const example = new Map(first.map(({ letter = '', value }) => [letter, value]));
+  const second = slots
+    .slice(first.length)
+    .map(({ letter, value }) => letter && nearby(letter, value - (example.get(letter) ?? value)));
+  if (example.size === first.length && second.every((text) => text !== undefined)) {
+    yield { texts: [...example.keys(), ...second], example };
+  }
 }
 
 /** Returns `j-1`, `j` or `j+1`, or undefined for a larger offset. */

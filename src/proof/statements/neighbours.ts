@@ -29,7 +29,10 @@ export class NeighbourIndex {
     return this.#work > MAX_WORK;
   }
 
-  /** The closest come first. A process that fails in only one counts as half a change. */
+  /**
+   * The closest come first. A process that fails in only one counts as half a change. If another
+   * process fails instead, the execution is no neighbour, even if it loses the same messages.
+   */
   neighboursOf(execution: Execution): readonly Execution[] {
     const { n, rounds } = this.model;
     const facts = this.#factsOf(execution);
@@ -42,6 +45,7 @@ export class NeighbourIndex {
     const changesTo = (other: Execution): number =>
       differing(facts, this.#factsOf(other)).length + faultyInOne(execution, other) / 2;
     return found
+      .filter((other) => faultyInOne(execution, other) <= 1)
       .map((other) => ({ other, changes: changesTo(other) }))
       .filter(({ changes }) => changes <= 1.5)
       .sort((a, b) => a.changes - b.changes)
