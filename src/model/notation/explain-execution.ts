@@ -115,7 +115,7 @@ export function explainExecutionFault(
       return {
         message: `p${fault.process + first} crashes twice`,
         hint:
-          'list all the processes that it misses in a single crash, as in ' +
+          'keep only its earliest crash, and list all the processes that it misses there, as in ' +
           `"p${first}@1-p${first + 1},p${first + 2}"`,
       };
     case 'execution.reaches-itself':

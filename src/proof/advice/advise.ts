@@ -2,8 +2,14 @@ import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import { explainFaults, type Hints, ON_MODEL_LINE } from '../faults/explain-fault.js';
+import type { ChainFault } from '../faults/faults.js';
+import { draftOf } from '../fix/draft.js';
+import type { TriedFix } from '../fix/find-fix.js';
+import type { HintedFix } from '../fix/hinted-fix.js';
+import type { FaultCause } from './cause.js';
 import { causesOf } from './causes.js';
 import { asPieces } from './pieces.js';
+import { remedyEdits } from './remedy.js';
 
 /** What the author of a rejected chain is told. */
 export interface ChainAdvice {
@@ -15,8 +21,8 @@ export interface ChainAdvice {
   readonly diagnostics: readonly [Diagnostic, ...Diagnostic[]];
   /** Whether the first hint names a cause, and is not just the usual one for its error. */
   readonly hasCause: boolean;
-  /** For each diagnostic, its hint if that names a cause. */
-  readonly causes: readonly (string | undefined)[];
+  /** For each diagnostic, its cause if one is known. */
+  readonly causes: readonly (FaultCause | undefined)[];
 }
 
 /**
@@ -31,7 +37,7 @@ export async function adviseOn(
   const pieces = await asPieces(checked);
   const shown = pieces ?? checked;
   const isInPieces = pieces !== undefined;
-  const causes = hints === 'all' ? causesOf(shown, renumbering) : [];
+  const causes = hints === 'all' ? await causesOf(shown, renumbering) : [];
   const asWritten =
     isInPieces &&
     explainFaults(checked.faulty, checked.requirements, 'few').map(({ code, at }) => ({
@@ -46,7 +52,7 @@ export async function adviseOn(
   ).map(
     (it, i): Diagnostic => ({
       ...it,
-      ...(causes[i] && { hint: causes[i] }),
+      ...(causes[i] && { hint: causes[i].hint }),
       ...(asWritten && { asWritten: i === 0 ? asWritten : [] }),
     }),
   );
@@ -59,24 +65,59 @@ export async function adviseOn(
   };
 }
 
-/** The diagnostic with this index, which gets a fix if the search finds one. */
+/**
+ * The diagnostic with this index, which gets a fix if there is one. That is the edit that its hint
+ * spells out, unless the search finds another that completes the proof.
+ */
 export async function withFix(
   { shown, diagnostics, causes }: ChainAdvice,
   index = 0,
 ): Promise<Diagnostic> {
-  const { findFix } = await import('../fix/find-fix.js');
   const diagnostic = diagnostics[index]!;
-  const found = await findFix(shown, shown.faulty.faults[index]!);
-  if (found === undefined) return diagnostic;
-
-  const { hint, fix } = found;
+  const fault = shown.faulty.faults[index]!;
   const cause = causes[index];
-  // A hint that names the missing link, or says why links are missing, still applies.
-  if (found.addsLinks || (cause && mayLackLink(diagnostic))) {
-    return { ...diagnostic, hint: `${diagnostic.hint}. ${capitalize(hint)}`, fix };
+  if (cause?.isBeyondFix) return diagnostic;
+
+  const hinted = await tryHint(shown, fault, cause);
+  // A new statement would hide a typo in an old one, so it is only the second choice.
+  const isSettled = hinted?.completesProof && !mayLackLink(diagnostic);
+  const { findFix } = await import('../fix/find-fix.js');
+  const found = isSettled ? undefined : await findFix(shown, fault);
+
+  if (hinted && !found?.completesProof) {
+    const hint = hinted.outcome ? `${diagnostic.hint}. ${hinted.outcome}` : diagnostic.hint!;
+    return { ...diagnostic, hint, fix: hinted.fix };
+  }
+  if (found === undefined) return diagnostic;
+  return { ...diagnostic, hint: hintFor(found, cause, diagnostic), fix: found.fix };
+}
+
+/** Tries the edit that the cause spells out, or else the one that the reader's hint does. */
+async function tryHint(
+  checked: RejectedChain,
+  fault: ChainFault,
+  cause: FaultCause | undefined,
+): Promise<HintedFix | undefined> {
+  const hasEdits = cause ? cause.edits : fault.kind === 'unreadable' && fault.remedy;
+  const draft = hasEdits && draftOf(checked, fault);
+  const edits = draft && (cause?.edits ?? remedyEdits(draft));
+  if (!edits) return undefined;
+  const { hintedFix } = await import('../fix/hinted-fix.js');
+  return hintedFix(draft, edits);
+}
+
+/** The hint above an edit that the search has found. It gives no advice that the edit ignores. */
+function hintFor(
+  { hint, addsLinks, isGuess }: TriedFix,
+  cause: FaultCause | undefined,
+  diagnostic: Diagnostic,
+): string {
+  // Why links are missing still applies, but the edit has its own way to supply them.
+  if (cause?.reason && (addsLinks || mayLackLink(diagnostic))) {
+    return `${cause.reason}. ${capitalize(hint)}`;
   }
   // The author may have meant what they wrote, so a guessed typo is only an alternative.
-  return { ...diagnostic, hint: cause && found.isGuess ? `${cause}. Or ${hint}` : hint, fix };
+  return cause && isGuess ? `${cause.hint}. Or ${hint}` : hint;
 }
 
 /** The first error of a chain that a command cannot use. */

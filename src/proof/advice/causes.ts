@@ -17,37 +17,58 @@ import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
-import { codeIn, draftOf, lineNamingPn, linesIn } from '../fix/draft.js';
-import { breakOffAdvice } from './break-off.js';
+import { codeIn, draftOf, type FaultyDraft, lineNamingPn, linesIn } from '../fix/draft.js';
+import { breakOffCause } from './break-off.js';
+import { causeWith, type FaultCause } from './cause.js';
+import { colonCause } from './list-sign.js';
+import { fewerRoundsCause, noProofCause } from './other-size.js';
+import { secondCrashCause } from './second-crash.js';
 import { slideNotationHint } from './slide-notation.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
-export function causesOf(
+export async function causesOf(
   checked: RejectedChain,
   renumbering: string,
-): readonly (string | undefined)[] {
+): Promise<readonly (FaultCause | undefined)[]> {
   const { faulty, model, requirements, first, statements } = checked;
   const lines = linesIn(checked.source) ?? [];
   const noProof = once(() => whyNoProof(model!) ?? whySolvable(model!));
-  return faulty.faults.map((fault, i) => {
+  const firstDraft = lines.length > 0 ? draftOf(checked, faulty.faults[0]) : undefined;
+
+  const causeOf = async (fault: ChainFault, isFirst: boolean): Promise<FaultCause | undefined> => {
+    const draft = isFirst ? firstDraft : undefined;
+    const ofText = draft && (await causeInWholeText(draft));
     if (fault.kind === 'unreadable')
       return (
-        slideNotationHint(codeIn(lines[(positionOf(fault)?.line ?? 0) - 1])) ??
-        (statements && roundIndexHint(checked, lines)) ??
-        (fault.sides && stillCrashedHint(fault.sides, first))
+        plainCause(slideNotationHint(codeIn(lines[(positionOf(fault)?.line ?? 0) - 1]))) ??
+        plainCause(statements && roundIndexHint(checked, lines)) ??
+        plainCause(fault.sides && stillCrashedHint(fault.sides, first)) ??
+        ofText
       );
-    const deadEnd = deadEndHint(fault, { model: model!, requirements, first, noProof });
-    if (i === 0 && mayLackLink({ code: codeOf(fault) }))
+    const deadEnd = plainCause(deadEndHint(fault, { model: model!, requirements, first, noProof }));
+    if (isFirst && mayLackLink({ code: codeOf(fault) }))
       return (
-        deadEnd ??
-        roundIndexHint(checked, lines) ??
-        (breakOffAdvice(statements).join('; ') || undefined)
+        deadEnd ?? plainCause(roundIndexHint(checked, lines)) ?? breakOffCause(statements, lines)
       );
-    return (
-      (i === 0 && numberingHint(fault, checked, renumbering)) ||
-      (deadEnd ?? linkCause(fault, checked))
-    );
-  });
+    const numbering = plainCause(draft && numberingHint(draft, renumbering));
+    return numbering ?? deadEnd ?? ofText ?? linkCause(fault, checked);
+  };
+  return Promise.all(faulty.faults.map((fault, i) => causeOf(fault, i === 0)));
+}
+
+/** A cause whose hint contradicts no edit. */
+function plainCause(hint: string | undefined): FaultCause | undefined {
+  return hint === undefined ? undefined : { hint, reason: hint };
+}
+
+/** These causes need the terms of the whole text or another check, so only one fault gets them. */
+async function causeInWholeText(draft: FaultyDraft): Promise<FaultCause | undefined> {
+  return (
+    secondCrashCause(draft) ??
+    (await noProofCause(draft)) ??
+    (await fewerRoundsCause(draft)) ??
+    (await colonCause(draft))
+  );
 }
 
 /** A search of this many executions takes a fraction of a second. */
@@ -86,20 +107,16 @@ function roundIndexHint(
 }
 
 /** A link may fail only because its author counts from p1, which a later line then shows. */
-function numberingHint(
-  fault: ChainFault,
-  checked: RejectedChain,
-  renumbering: string,
-): string | undefined {
+function numberingHint(draft: FaultyDraft, renumbering: string): string | undefined {
+  const { fault, model } = draft;
   const isLink = fault.kind === 'rejected' && 'standings' in fault.rejected.fault;
-  const draft = isLink && draftOf(checked, fault);
-  const line = draft && lineNamingPn(draft);
+  const line = isLink && lineNamingPn(draft);
   if (!line) return undefined;
-  const last = `p${checked.model!.n}`;
+  const last = `p${model.n}`;
   return `line ${line} names ${last}; to number the processes p1 to ${last}, ${renumbering}`;
 }
 
-function linkCause(fault: ChainFault, checked: RejectedChain): string | undefined {
+function linkCause(fault: ChainFault, checked: RejectedChain): FaultCause | undefined {
   if (fault.kind !== 'rejected' || fault.isGap) return undefined;
   const { rejected, at } = fault;
   const standings = 'standings' in rejected.fault ? rejected.fault.standings : [];
@@ -109,20 +126,20 @@ function linkCause(fault: ChainFault, checked: RejectedChain): string | undefine
     .map((it) => `p${it.process + checked.first}`);
   if (witnesses.length === 0)
     return (
-      unrestoredHint(rejected, checked) ??
-      newInputHint(rejected, checked) ??
-      earlyCrashHint(rejected, checked) ??
-      informerHint(rejected, checked) ??
-      inputAndCrashHint(rejected, checked)
+      unrestoredCause(rejected, checked) ??
+      newInputCause(rejected, checked) ??
+      earlyCrashCause(rejected, checked) ??
+      informerCause(rejected, checked) ??
+      inputAndCrashCause(rejected, checked)
     );
   if (at.variables === undefined) return undefined;
   const remedy = checked.requirements.witnesses
     ? 'split the statement with "for" clauses'
     : 'leave out the witness';
-  return (
+  const hint =
     `${list(witnesses.slice(0, 6), 'or')} is a witness for these values, but the witness may ` +
-    `depend on them, so ${remedy}`
-  );
+    `depend on them, so ${remedy}`;
+  return { hint };
 }
 
 /** Returns a hint if an equation's second side only lacks a crash of the first. */
@@ -138,10 +155,10 @@ function stillCrashedHint(
 }
 
 /** All failures are in use, and the next process starts to fail. */
-function unrestoredHint(
+function unrestoredCause(
   { before, execution, fault }: Rejected,
   { model, first }: RejectedChain,
-): string | undefined {
+): FaultCause | undefined {
   if (
     !before ||
     !execution ||
@@ -157,14 +174,17 @@ function unrestoredHint(
     (dropped.length > 0 ? dropped : [...earlier]).map((it) => `p${it + first}`),
     'or',
   );
-  return (
-    `${name} was not restored; before p${next + first} fails, deliver its lost messages again, ` +
-    'with one change per link'
+  return causeWith(
+    `${name} was not restored`,
+    `before p${next + first} fails, deliver its lost messages again, with one change per link`,
   );
 }
 
 /** An input changes while others still hear its process. */
-function newInputHint({ fault }: Rejected, { model, first }: RejectedChain): string | undefined {
+function newInputCause(
+  { fault }: Rejected,
+  { model, first }: RejectedChain,
+): FaultCause | undefined {
   const standings = 'standings' in fault ? fault.standings : [];
   const [changed, other] = standings.filter((it) => it.difference?.cause.kind === 'input');
   const isHeard = standings.some((it) => it.difference?.cause.kind === 'told');
@@ -172,26 +192,33 @@ function newInputHint({ fault }: Rejected, { model, first }: RejectedChain): str
   const name = `p${changed.process + first}`;
   const faulty = standings.filter((it) => it.faulty === 'both');
   if (!changed.faulty && faulty.length >= model!.f)
-    return (
-      `the input of ${name} changes, but it is p${faulty[0]!.process + first} that fails; ` +
-      'an input can change only if the witness does not hear of it'
+    return causeWith(
+      `the input of ${name} changes, but it is p${faulty[0]!.process + first} that fails`,
+      'an input can change only if the witness does not hear of it',
     );
   if (failuresName(model!) === 'message-loss') return undefined;
-  return `the others hear ${name}'s new input, so silence ${name} first, with one change per link`;
+  const reason = `the others hear ${name}'s new input`;
+  return { hint: `${reason}, so silence ${name} first, with one change per link`, reason };
 }
 
 /** One process notices a lost message, and tells the others in the next round. */
-function informerHint({ fault }: Rejected, { model, first }: RejectedChain): string | undefined {
+function informerCause(
+  { fault }: Rejected,
+  { model, first }: RejectedChain,
+): FaultCause | undefined {
   // With a deadline or uniform agreement, a witness may decide before it is told.
   if (!model || !('standings' in fault) || hasMoreWitnesses(model)) return undefined;
-  return silenceHint(fault.standings, model, first);
+  const hint = silenceHint(fault.standings, model, first);
+  const informer = fault.standings.find((it) => it.difference?.cause.kind === 'only');
+  if (!hint || !informer) return undefined;
+  return { hint, reason: `p${informer.process + first} tells the others what it notices` };
 }
 
 /** One link changes a process's input, and also whether that process crashes. */
-function inputAndCrashHint(
+function inputAndCrashCause(
   { before, execution, fault }: Rejected,
   { first }: RejectedChain,
-): string | undefined {
+): FaultCause | undefined {
   if (!before || !execution || !('standings' in fault)) return undefined;
   const [changed, other] = [...before.inputs.keys()].filter(
     (process) => before.inputs[process] !== execution.inputs[process],
@@ -203,17 +230,18 @@ function inputAndCrashHint(
 
   const name = `p${changed + first}`;
   const remedy = crashesIn(before) ? 'then restore' : 'before that, remove';
-  return (
-    `this link changes both ${name}'s input and its messages; change the input in a link of its ` +
-    `own while ${name} is silent, and ${remedy} its messages one at a time`
+  return causeWith(
+    `this link changes both ${name}'s input and its messages`,
+    `change the input in a link of its own while ${name} is silent, and ${remedy} its messages ` +
+      'one at a time',
   );
 }
 
 /** A crash before the last round loses the messages of several rounds at once. */
-function earlyCrashHint(
+function earlyCrashCause(
   { before, execution, fault }: Rejected,
   { model, first }: RejectedChain,
-): string | undefined {
+): FaultCause | undefined {
   if (!before || !execution || !('standings' in fault)) return undefined;
   const { rounds } = model!;
   const crash = execution.crashes.find(
@@ -221,7 +249,10 @@ function earlyCrashHint(
   );
   return (
     crash &&
-    `there are ${rounds} rounds, so this crash also loses all of p${crash.process + first}'s ` +
-      `round-${rounds} messages; lose those first, with one change per link`
+    causeWith(
+      `there are ${rounds} rounds, so this crash also loses all of p${crash.process + first}'s ` +
+        `round-${rounds} messages`,
+      'lose those first, with one change per link',
+    )
   );
 }

@@ -2,7 +2,7 @@ import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
-import type { InvalidExecution, Unreadable } from '../read/step.js';
+import type { InvalidExecution, Remedy, Unreadable } from '../read/step.js';
 import type { RequirementFault } from '../requirements/requirements.js';
 
 /**
@@ -42,6 +42,10 @@ export type ChainFault = (
       /** @internal */
       readonly sides?: readonly [Execution, Execution];
       readonly lacksModel?: true;
+      /** @internal */
+      readonly lacksInstance?: true;
+      /** @internal */
+      readonly remedy?: Remedy;
     }
 ) & {
   /** The number of instances that fail, if the fault's line has variables and several do. */
@@ -81,6 +85,8 @@ export function unreadableFault({
   cause,
   startsPiece,
   lacksModel,
+  lacksInstance,
+  remedy,
   sides,
 }: Unreadable): ChainFault {
   return {
@@ -90,6 +96,8 @@ export function unreadableFault({
     ...(cause && { cause }),
     ...(startsPiece && { startsPiece }),
     ...(lacksModel && { lacksModel }),
+    ...(lacksInstance && { lacksInstance }),
+    ...(remedy && { remedy }),
   };
 }
 

@@ -169,7 +169,9 @@ export function objectionToText(
     return { kind: 'skipped' };
 
   const edited = editedLines(lines, edits);
-  const commentOf = (line = ''): string => line.slice(codeIn(line).length).trim();
+  // A // must become a # before its line can be read.
+  const commentOf = (line = ''): string =>
+    line.slice(codeIn(line).length).trim().replace(/^\/\//, '');
   const keepsComment = ({ line }: FixEdit) =>
     edited[line - 1]?.includes(commentOf(lines[line - 1]));
   return edits.every(keepsComment) ? undefined : { kind: 'loses-comment' };

@@ -21,6 +21,7 @@ import {
   tokensOf,
 } from './draft.js';
 import type { OwnNotation } from './own-notation.js';
+import { describeRoute } from './route.js';
 
 /** The maximum number of links that take the place of the invalid one. */
 const MAX_LINKS = 6;
@@ -59,9 +60,10 @@ export function* missingLinks(notation: OwnNotation): Work<readonly FixCandidate
   const keepsWitness = 'witness' in cause && witnesses.at(-1)!.includes(cause.witness);
   const edits = [insertion, ...(keepsWitness ? [] : witnessEdits.at(-1)!)];
   const missing = steps.length === 1 ? 'an execution' : `${steps.length} executions`;
-  return [
-    { edits, question: `did you leave out ${missing} before this one?`, added: steps.length },
-  ];
+  const route = describeRoute(model, path, checked.first);
+  const question =
+    `with one change per link, ${route}. ` + `Did you leave out ${missing} before this one?`;
+  return [{ edits, question, added: steps.length }];
 }
 
 /**

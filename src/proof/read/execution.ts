@@ -121,8 +121,8 @@ function syntaxError(
   hint: string,
 ): Diagnostic {
   return fault instanceof PatternFault
-    ? unexpectedInPattern(fault, { text: line.text.trim(), textAt: line.indent }, line)
-    : unexpected(fault, line.text, typedPosition(line, fault.column - 1), hint);
+    ? unexpectedInPattern(fault, { text: line.text.trim(), textAt: line.indent }, line).diagnostic
+    : unexpected(fault, line.text, typedPosition(line, fault.column - 1), hint).diagnostic;
 }
 
 /** Finds the inputs even if the failures after them are invalid. */

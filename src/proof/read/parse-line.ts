@@ -6,13 +6,20 @@ import type { NotationFault } from '../../model/notation/notation.js';
 import { parseTyped } from '../../model/notation/parse.js';
 import { PatternFault } from '../../model/notation/parse-pattern.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
-import { type Invalid, invalid, toInvalid } from '../../support/input/diagnostic.js';
+import { invalid, toInvalid } from '../../support/input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
 import { quote } from '../../support/text/json.js';
+import { editFor } from './correction.js';
 import { indexLimitIn } from './index-limits.js';
 import { leftoverIn } from './leftovers.js';
 import type { Unreadable } from './step.js';
-import { exampleFor, notALink, unexpected, unexpectedInPattern } from './syntax-hint.js';
+import {
+  exampleFor,
+  notALink,
+  type SyntaxAdvice,
+  unexpected,
+  unexpectedInPattern,
+} from './syntax-hint.js';
 import { type LineTerm, type ParsedTerm, termsOf } from './terms.js';
 
 /** What the lines above say about a line. */
@@ -115,7 +122,7 @@ function startFault(
   line: TextLine,
   { count, isPlain, isTrial }: LineContext,
   needsNoSign: boolean,
-): Invalid | undefined {
+): Unreadable | undefined {
   const { text, indent } = line;
   if (count > 0 && (sign || needsNoSign)) return undefined;
   if (count > 0 && isTrial) return UNEXPLAINED;
@@ -123,10 +130,11 @@ function startFault(
   const { typed } = typedSpan(line, indent);
   const leftover = count > 0 && isPlain && leftoverIn(text, false);
   if (leftover) return invalid('format.syntax', at, leftover.message, leftover.hint);
-  if (count > 0) return toInvalid(notALink(text, at, typed));
+  if (count > 0) return syntaxError(notALink(text, at, typed), line);
   if (MODEL_FIELD.test(text)) {
     const hint = `move ${quote(typed.trim())} to the end of the model line`;
-    return invalid('format.syntax', at, 'the model must be on a single line', hint);
+    const error = invalid('format.syntax', at, 'the model must be on a single line', hint);
+    return { ...error, remedy: { kind: 'move-to-model-line' } };
   }
   if (sign === undefined || sign === 'for' || witness !== undefined) return undefined;
   const hint = `remove the "${sign}", or add an execution before this one`;
@@ -149,7 +157,8 @@ function notationFault(
     const at = typedPosition(line, fault.column - 1 + rest.search(/[^\s,;]|$/));
     return invalid('format.syntax', at, leftover.message, leftover.hint);
   }
-  if (fault instanceof PatternFault) return toInvalid(unexpectedInPattern(fault, term, line));
+  if (fault instanceof PatternFault)
+    return syntaxError(unexpectedInPattern(fault, term, line), line);
   const at = typedPosition(line, fault.column - 1);
   if (fault.kind === 'execution') {
     const { message, hint } = explainExecution(index, fault.fault, model);
@@ -166,5 +175,10 @@ function notationFault(
   const end = line.text.slice(textAt).search(/[~≈]|$/) + textAt;
   const step = text === '' ? line.text : line.text.slice(signAt, end).padStart(end);
   const { typed, from } = typedSpan(line, fault.column - 1);
-  return toInvalid(unexpected(fault, step, at, format, typed.slice(from)));
+  return syntaxError(unexpected(fault, step, at, format, typed.slice(from)), line);
+}
+
+function syntaxError({ diagnostic, correction }: SyntaxAdvice, line: TextLine): Unreadable {
+  const edit = correction && editFor(line, correction);
+  return { ...toInvalid(diagnostic), ...(edit && { remedy: { kind: 'edit', edit } }) };
 }

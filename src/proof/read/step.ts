@@ -3,7 +3,7 @@ import type { Model, Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import type { Step } from '../../similarity/chain/chain.js';
 import type { WrittenGap } from '../../similarity/connect/written-gap.js';
-import type { Invalid, Position } from '../../support/input/diagnostic.js';
+import type { FixEdit, Invalid, Position } from '../../support/input/diagnostic.js';
 import type { StepText } from './step-text.js';
 
 /* What reading a chain produces: a header, then one step after another, and finally a result. */
@@ -66,7 +66,15 @@ export interface Unreadable extends Invalid {
   readonly sides?: readonly [Execution, Execution];
   /** Set if neither the text nor the caller states a model. */
   readonly lacksModel?: true;
+  /** Set for a statement that has no instance in the model. @internal */
+  readonly lacksInstance?: true;
+  /** Set if the hint says exactly what to change. @internal */
+  readonly remedy?: Remedy;
 }
+
+/** The change that a reader's hint asks for. It has not been tried yet. @internal */
+export type Remedy =
+  { readonly kind: 'edit'; readonly edit: FixEdit } | { readonly kind: 'move-to-model-line' };
 
 /** A syntactically correct execution that the parser rejects. The first execution has index 0. */
 export interface InvalidExecution {

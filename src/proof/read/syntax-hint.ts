@@ -19,6 +19,7 @@ import {
 import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
 import { quote } from '../../support/text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../support/text/lookalike.js';
+import type { Correction } from './correction.js';
 import type { LineTerm } from './terms.js';
 
 /*
@@ -26,6 +27,12 @@ import type { LineTerm } from './terms.js';
  * inputs, and a round-1 crash of p0 that misses p2 and p3 (with `:`, it would reach only them).
  * SIGN matches the `@` of a crash, or the `!`, `?` or `/` of an omission.
  */
+
+/** A syntax error. It has a correction if its hint says exactly what to write. */
+export interface SyntaxAdvice {
+  readonly diagnostic: Diagnostic;
+  readonly correction?: Correction | undefined;
+}
 
 /** An execution of this model, with its meaning in parentheses and a witness for its link. */
 export function exampleFor(
@@ -57,22 +64,31 @@ export function unexpected(
   at: Position,
   format: string,
   rest = text.slice(column - 1),
-): Diagnostic {
+): SyntaxAdvice {
   // The line uses p0 in a file that counts from p1. A corrected line would only repeat the p0.
-  if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
+  if (expected === FROM_ONE)
+    return { diagnostic: diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`) };
   const mistake = syntaxHintAt(text, column - 1);
   const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
-  if (mistake)
-    return diagnosticOf(
-      'format.syntax',
-      { ...at, column: at.column + mistake.offset + 1 - column },
-      mistake.message,
-      hint,
-    );
+  const correction = instead ? replacingCode(text, instead) : undefined;
+  if (mistake) {
+    const place = { ...at, column: at.column + mistake.offset + 1 - column };
+    return { diagnostic: diagnosticOf('format.syntax', place, mistake.message, hint), correction };
+  }
   const found = text.length < column ? 'the end of the line' : quote(rest);
   const advice = hint ?? roundHint(text, column - 1) ?? format;
-  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
+  const message = `expected ${expected}, found ${found}`;
+  return { diagnostic: diagnosticOf('format.syntax', at, message, advice), correction };
+}
+
+/** Replaces a text up to its `//` comment, which becomes a `#` comment. */
+function replacingCode(text: string, code: string): Correction {
+  const from = text.search(/\S/);
+  const comment = text.indexOf('//');
+  return comment < 0
+    ? { from, to: text.trimEnd().length, text: code }
+    : { from, to: comment + '//'.length, text: `${code} #` };
 }
 
 /** Describes a syntax error in an execution with a name, a run, a range or a variable. */
@@ -80,30 +96,38 @@ export function unexpectedInPattern(
   { column, expected, hint = PATTERN_HINT }: PatternFault,
   { text, textAt }: Pick<LineTerm, 'text' | 'textAt'>,
   line: TextLine,
-): Diagnostic {
+): SyntaxAdvice {
   const [, name, inputs] = /^(\S*[^\s:]):?\s+(\d\d.*)/.exec(text) ?? [];
-  if (name && !/^\d/.test(name) && isExecution(name) && isExecution(inputs!))
-    return diagnosticOf(
+  if (name && !/^\d/.test(name) && isExecution(name) && isExecution(inputs!)) {
+    const equation = `${name} = ${inputs}`;
+    const diagnostic = diagnosticOf(
       'format.syntax',
       typedPosition(line, textAt),
       `write either the name ${name} or the execution; a label goes in a # comment`,
-      `to keep both, write "${name} = ${inputs}"`,
+      `to keep both, write "${equation}"`,
     );
+    return { diagnostic, correction: { from: textAt, to: textAt + text.length, text: equation } };
+  }
   const { typed, from } = typedSpan(line, column - 1);
   const found = line.text.length < column ? 'the end of the line' : quote(typed.slice(from));
   const at = typedPosition(line, column - 1);
   const lookalike = /^[^\0-\x7f]/.test(line.text.slice(column - 1)) && lookalikeIn(typed[from]!);
-  if (lookalike) return diagnosticOf('format.syntax', at, lookalike.message);
-  const advice = subscriptHint(line.text, column - 1) ?? hint;
-  return diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice);
+  if (lookalike) return { diagnostic: diagnosticOf('format.syntax', at, lookalike.message) };
+
+  const meant = withSubscripts(line.text, column - 1);
+  const advice = meant ? `write indices as subscripts: ${quote(meant)}` : hint;
+  return {
+    diagnostic: diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice),
+    correction: meant ? { from: line.indent, to: line.text.length, text: meant } : undefined,
+  };
 }
 
-/** For indices that are written as in a program, such as `X(k)` or `X[i, j]`. */
-function subscriptHint(text: string, offset: number): string | undefined {
+/** Corrects indices that are written as in a program, such as `X(k)` or `X[i, j]`. */
+function withSubscripts(text: string, offset: number): string | undefined {
   const indices = /(?<!\p{L})((?:\p{L}|alpha|beta)'*)[([]([\w ,+-]{1,40})[)\]]/gu;
   if (text.length > MAX_CORRECTION_LENGTH) return undefined;
   if (![...text.matchAll(indices)].some((it) => touches(it, offset))) return undefined;
-  return `write indices as subscripts: ${quote(text.trim().replace(indices, '$1_{$2}'))}`;
+  return text.trim().replace(indices, '$1_{$2}');
 }
 
 /** The error for a name that has no definition, at least with as many indices. */
@@ -140,7 +164,7 @@ function roundHint(text: string, offset: number): string | undefined {
  * Explains a line that follows an execution but does not start with `~`. It may be a link without
  * its `~`, or text that does not belong to the chain.
  */
-export function notALink(text: string, at: Position, typed = text): Diagnostic {
+export function notALink(text: string, at: Position, typed = text): SyntaxAdvice {
   const [line, found] = [text.trim(), quote(typed.trim())];
   const mistake = syntaxHintAt(text, text.search(/\S/))?.message;
   const fixed =
@@ -151,13 +175,15 @@ export function notALink(text: string, at: Position, typed = text): Diagnostic {
   // link either.
   if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=)/iu.test(line)) {
     const hint = 'delete this line, or start it with # to make it a comment';
-    return diagnosticOf('format.syntax', at, mistake ?? `expected a link, found ${found}`, hint);
+    const message = mistake ?? `expected a link, found ${found}`;
+    return { diagnostic: diagnosticOf('format.syntax', at, message, hint) };
   }
-  const hint =
-    fixed === undefined
-      ? 'start the line with ~ and, optionally, its witness'
-      : `write "${/^[~≈]/.test(fixed) ? fixed : `~ ${fixed}`}"`;
-  return diagnosticOf('format.syntax', at, mistake ?? `expected "~" before ${found}`, hint);
+  const link = fixed && (/^[~≈]/.test(fixed) ? fixed : `~ ${fixed}`);
+  const hint = link ? `write "${link}"` : 'start the line with ~ and, optionally, its witness';
+  return {
+    diagnostic: diagnosticOf('format.syntax', at, mistake ?? `expected "~" before ${found}`, hint),
+    correction: link ? replacingCode(text, link) : undefined,
+  };
 }
 
 /** A common mistake in the notation, and its offset in the line. */

@@ -76,7 +76,8 @@ law([fc.shuffledSubarray([1, 2, 3], { minLength: 3 }), fc.integer({ min: 0, max:
     ];
 
     const [error] = await errorsIn(lines);
-    expect(error?.hint).toMatch(new RegExp(`^silence ${informer} in round 2 first`));
+    const cause = `^silence ${informer} in round 2 first|^${informer} tells the others`;
+    expect(error?.hint).toMatch(new RegExp(cause));
     for (const { text } of error?.fix?.lines ?? []) {
       expect(lines).not.toContain(text);
     }

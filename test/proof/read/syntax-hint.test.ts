@@ -156,7 +156,7 @@ function hintFor(text: string, line = text): string | undefined {
   const notation = parseExecution(text, line.length - text.length);
   if (notation.kind === 'parsed' || notation.fault.kind === 'execution') return undefined;
   const { column } = notation.fault;
-  return unexpected(notation.fault, line, { line: 1, column }, 'no idea').hint;
+  return unexpected(notation.fault, line, { line: 1, column }, 'no idea').diagnostic.hint;
 }
 
 describe('the correction hint for an execution with a syntax error', () => {
