@@ -1,6 +1,5 @@
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
-import type { KeptStep, StepKeeper } from '../../proof/check/kept-steps.js';
-import type { NextStep } from '../../proof/next/next-step.js';
+import type { Continuation } from '../../proof/next/plan-next-step.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { CheckerAnswer } from './checker-answer.js';
@@ -8,8 +7,7 @@ import type { CheckerSettings } from './request.js';
 import { isInQuotes } from './warnings.js';
 
 /** How a chain can go on, either from its end or from before its first invalid step. */
-export interface Remainder {
-  readonly next: NextStep;
+export interface Remainder extends Continuation {
   readonly isAtEnd: boolean;
 }
 
@@ -23,15 +21,16 @@ export async function whatRemains(
     return undefined;
   }
 
-  const { planNextStep, stopsShort } = await import('../../proof/next/plan-next-step.js');
+  const { continuationOf, stopsShort } = await import('../../proof/next/plan-next-step.js');
   const isAtEnd = stopsShort(checked);
-  const next = isAtEnd || withLine ? await planNextStep(checked, { withLine }) : undefined;
-  return next && { next, isAtEnd };
+  return isAtEnd || withLine
+    ? { ...(await continuationOf(checked, { withLine })), isAtEnd }
+    : undefined;
 }
 
 /** An author who gets the next line at the end wants to go on, and not to edit valid links. */
 export function replacesFix(remainder: Remainder | undefined): boolean {
-  return remainder?.isAtEnd === true && remainder.next.fix !== undefined;
+  return remainder?.isAtEnd === true && remainder.next?.fix !== undefined;
 }
 
 /** The next line is also better than a fix that makes a sketch, which `--next` cannot continue. */
@@ -41,7 +40,7 @@ export async function replacesSketchFix(
   { data }: CheckerAnswer,
 ): Promise<boolean> {
   const fix = data.diagnostics[0]?.fix;
-  if (!fix || !remainder?.next.fix || checked.status !== 'rejected' || !checked.source) {
+  if (!fix || !remainder?.next?.fix || checked.status !== 'rejected' || !checked.source) {
     return false;
   }
   const { makesSketch } = await import('../../proof/fix/makes-sketch.js');
@@ -53,7 +52,7 @@ export async function withRemainder(
   answer: CheckerAnswer,
   remainder: Remainder | undefined,
 ): Promise<CheckerAnswer> {
-  if (remainder === undefined || (hasFix(answer) && !remainder.isAtEnd)) {
+  if (remainder?.next === undefined || (hasFix(answer) && !remainder.isAtEnd)) {
     return answer;
   }
   const { withNextStep } = await import('../../report/chain/next-step.js');
@@ -64,7 +63,7 @@ export async function withRemainder(
 export async function noteOnNextLine(
   context: Context,
   file: InputFile,
-  checked: CheckedChain,
+  remainder: Remainder | undefined,
   answer: CheckerAnswer,
   settings: CheckerSettings,
 ): Promise<void> {
@@ -74,7 +73,7 @@ export async function noteOnNextLine(
 
   const [error] = answer.data.diagnostics;
   if (answer.data.next?.fix === undefined) {
-    await context.note(`note: ${await whyNoLine(file, checked, settings)}\n`);
+    await context.note(`note: ${whyNoLine(file, remainder, settings)}\n`);
   } else if (error?.at && error.code.startsWith('execution.')) {
     await context.note(
       `note: the execution on line ${error.at.line} does not exist in this model, so no added ` +
@@ -87,52 +86,16 @@ function hasFix({ data }: CheckerAnswer): boolean {
   return data.diagnostics.some(({ fix }) => fix !== undefined);
 }
 
-async function whyNoLine(
+function whyNoLine(
   file: InputFile,
-  checked: CheckedChain,
+  remainder: Remainder | undefined,
   { hints }: CheckerSettings,
-): Promise<string> {
+): string {
   if (hints === 'few') {
     return '--next has no effect with --hints few';
   }
   if (isInQuotes(file)) {
     return '--next continues a file, but not a chain in quotes';
   }
-
-  const reason =
-    (await adviceOnStart(checked)) ??
-    'it only continues an unfinished chain for consensus with crashes that has no gaps, and ' +
-      'starts with equal inputs and no failures';
-  return `--next found no next line for ${file.name}; ${reason}`;
-}
-
-/** Says what to add above a chain that starts with equal inputs, but with a crash. */
-async function adviceOnStart(checked: CheckedChain): Promise<string | undefined> {
-  const source = 'source' in checked ? checked.source : undefined;
-  if (source === undefined || checked.statements?.isPath || checked.requirements.from) {
-    return undefined;
-  }
-
-  const { checkAgain } = await import('../../proof/advice/pieces.js');
-  const { steps } = await checkAgain(source, { all: false, pool: undefined, keep: keepFirstStep });
-  const [start] = steps;
-  if (!start || start.execution.crashes.length === 0 || new Set(start.execution.inputs).size > 1) {
-    return undefined;
-  }
-  const inputs = start.execution.inputs.join('');
-  return (
-    `it only continues a chain that starts without failures, so add ${inputs} ` +
-    `above line ${start.at.line}, and put ~ before the execution on that line`
-  );
-}
-
-function keepFirstStep(): StepKeeper {
-  const steps: KeptStep[] = [];
-  return {
-    steps,
-    add(step) {
-      steps.push(step);
-      return false;
-    },
-  };
+  return `--next found no next line for ${file.name}; ${remainder?.obstacle}`;
 }

@@ -41,19 +41,31 @@ describe('the open goals', () => {
   });
 
   test.each([
-    ['--hints few', SILENCED],
-    ['--claim similar', SILENCED],
-    ['--from 000', SILENCED],
-    ['--to 111', SILENCED],
-    ['', 'n=3 f=1 rounds=2\n000\n'],
-    ['', 'n=3 f=1 failures=send-omission\n000\n'],
-    ['', 'n=3 f=1\n010\n'],
-    ['', 'n=3 f=1\n000 ≈ 100\n'],
-  ])('are left out for check --next %s on %j, with a note', async (options, stdin) => {
+    ['--hints few', SILENCED, 'no effect with --hints few'],
+    ['--claim similar', SILENCED, 'leave out --claim similar'],
+    ['--from 000', SILENCED, 'leave out --from'],
+    ['--to 111', SILENCED, 'leave out --from and --to'],
+    ['', 'n=3 f=1 rounds=2\n000\n', 'no chain can prove the bound'],
+    ['', 'n=3 f=1 failures=send-omission\n000\n', 'not for failures=send-omission'],
+    ['', 'n=3 f=1\n010\n', 'starts with all inputs 0'],
+    ['', 'n=3 f=1\n000 p0@1\n', 'add 000 above line 2'],
+    ['', 'n=3 f=1\n000 ≈ 100\n', 'a chain with gaps'],
+    ['--require-witnesses', 'n=3 f=1\n000 ~ 000 p0@1-p2\n', 'fix that first'],
+    ['', 'n=3 f=1\nα^i ~ α_1^i\n', 'a single chain'],
+  ])('are left out for check --next %s on %j, because of "%s"', async (options, stdin, reason) => {
     const { stdout, stderr } = await sameview(`check - --json --next ${options}`.trim(), { stdin });
     expect(JSON.parse(stdout)).toHaveProperty('model');
     expect(JSON.parse(stdout)).not.toHaveProperty('next');
-    expect(stderr).toContain('note: --next');
+    expect(stderr.replace(/\s+/g, ' ')).toMatch(new RegExp(`note: --next .*${reason}`));
+  });
+
+  test.each([
+    ['', 'n=4 f=1\nα^i ~ α^{i+1}\n', 'line 2 has variables'],
+    ['-n 3..4', 'n=3 f=1\nα^0 ~p1 α_1^0\n', 'does not fit n=4'],
+  ])('come without a line that would do harm, for check --next %s', async (options, stdin, why) => {
+    const { stdout, stderr } = await sameview(`check - --json --next ${options}`.trim(), { stdin });
+    expect(stdout).not.toContain('"fix"');
+    expect(stderr.replace(/\s+/g, ' ')).toContain(why);
   });
 
   test('lead a chain from all 1 to all 0, and mark it as reversed in JSON', async () => {

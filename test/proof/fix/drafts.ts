@@ -46,6 +46,27 @@ export const PROOFS = {
     .split('\n'),
 };
 
+/** A finished proof with lemmas. */
+export const LEMMAS = `sameview/proof 1
+n=4 f=2
+lemma mute(p) from round k:
+  from: nobody fails
+  to: p is silent from round k
+  if k = rounds:
+    for each other q, lowest first:
+      remove p->q in round k
+  else:
+    mute(p) from round k+1
+    for each other q, lowest first:
+      mute(q) from round k+1
+      remove p->q in round k
+      undo mute(q) from round k+1
+theorem:
+  for each other p, lowest first:
+    mute(p) from round 1
+    p proposes 1
+    undo mute(p) from round 1`;
+
 const SLIPS: readonly (readonly [RegExp, (found: string) => readonly string[]])[] = [
   [/\d/g, (it) => [`${Number(it) + 1}`, `${Math.abs(Number(it) - 1)}`]],
   [/[+-]1\b/g, () => ['']],

@@ -46,3 +46,14 @@ test('a base case that removes all messages at once is told to take them in turn
   expect(await wordsOf(draft)).toContain('remove the messages one at a time');
   expect(await wordsOf(draft, '--hints few')).not.toContain('one at a time');
 });
+
+test('a deleted statement leaves its comment behind', async () => {
+  const words = await wordsOf(PROOF.toSpliced(14, 0, '    undo silence(p) from round k+1 # why?'));
+  expect(words).toContain('15 + # why?');
+});
+
+test('a guess that only gets further does not replace the hint that names the cause', async () => {
+  const words = await wordsOf(PROOF.toSpliced(9, 5, ...PROOF.slice(6, 8)));
+  expect(words).toContain('silence the sender from the next round first');
+  expect(words).not.toContain('did you mean');
+});

@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../../src/support/input/diagnostic.js';
 import { editedLines } from '../../../src/support/input/fix.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { draws, IS_THOROUGH, law } from '../../law.js';
-import { draftsOf, PROOFS } from './drafts.js';
+import { draftsOf, LEMMAS, PROOFS } from './drafts.js';
 
 /** The first error of a draft, and the draft after its fix. */
 async function advice(text: string, options = '') {
@@ -69,26 +69,6 @@ test('following the fixes finishes most drafts with two slips, and never loops',
     if (!(await advice(await followed(lines.join('\n')), '--hints few')).error) finished++;
   expect(finished).toBeGreaterThanOrEqual(15);
 });
-
-const LEMMAS = `sameview/proof 1
-n=4 f=2
-lemma mute(p) from round k:
-  from: nobody fails
-  to: p is silent from round k
-  if k = rounds:
-    for each other q, lowest first:
-      remove p->q in round k
-  else:
-    mute(p) from round k+1
-    for each other q, lowest first:
-      mute(q) from round k+1
-      remove p->q in round k
-      undo mute(q) from round k+1
-theorem:
-  for each other p, lowest first:
-    mute(p) from round 1
-    p proposes 1
-    undo mute(p) from round 1`;
 
 const MISTAKES = [
   ['k = rounds', 'k = 1'],

@@ -13,7 +13,7 @@ import { OUTCOMES } from '../offer.js';
 import { LemmaDraft } from './draft.js';
 import { formsHint } from './forms.js';
 import { progressOf } from './progress.js';
-import { bestLemmaEdit, completeFor } from './search.js';
+import { bestLemmaEdit, completeFor, type PassingSize } from './search.js';
 
 /** An edit may work by coincidence in a small model, so one that also works here is preferred. */
 const GENERAL_MODEL: Model = { n: 6, f: 4, rounds: 4 };
@@ -24,12 +24,14 @@ const MAX_SEARCHED = 12;
 /**
  * Adds a fix to the error of a proof with lemmas, if the kernel gets further after a small edit.
  * @param claim what the proof is required to show
+ * @param otherSizes the other models of a range, none of which the edit may harm
  */
 export async function withLemmaFix(
   error: ProofError,
   read: ReadProof,
   model: Model,
   claim?: Claim,
+  otherSizes: readonly Model[] = [],
 ): Promise<ProofError> {
   const lines = linesIn(read.source);
   const { at } = error.diagnostic;
@@ -41,7 +43,9 @@ export async function withLemmaFix(
     model.rounds >= GENERAL_MODEL.rounds &&
     !(await proves(read, GENERAL_MODEL, budget));
   const models = isScaledDown ? ([GENERAL_MODEL] as const) : ([model, GENERAL_MODEL] as const);
-  const offer = await bestLemmaEdit({ models, claim, reading, budget }, { lines, read }, at);
+  const passing = otherSizes.flatMap((size) => passingSize(read, size));
+  const search = { models, claim, passing, hasCause: error.hasCause ?? false, reading, budget };
+  const offer = await bestLemmaEdit(search, { lines, read }, at);
   if (offer === undefined) return error;
   const { edits, question, added } = offer.candidate;
   const isConfirmed = !isScaledDown || (await proves(offer.read as ReadProof, model, budget));
@@ -51,6 +55,11 @@ export async function withLemmaFix(
   const explained = added ? error : (error.withoutCause ?? error);
   const fix = fixOf(lines, edits, reading.lineEnd);
   return { ...explained, diagnostic: { ...explained.diagnostic, hint, fix } };
+}
+
+function passingSize(read: ReadProof, model: Model): readonly PassingSize[] {
+  const claim = modelFault(model) ? undefined : progressOf(read, model, new FixBudget()).claim;
+  return claim ? [{ model, claim }] : [];
 }
 
 /** Whether a proof shows the bound in a model. Undefined if that takes too long to check. */
