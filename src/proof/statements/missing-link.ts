@@ -119,10 +119,10 @@ export function findBreakOff(
   const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
   if (skipped) return { text: `${lead}; ${link} ${skipped}` };
   const changed = from.inputs.findIndex((input, process) => input !== to.inputs[process]);
-  const purpose =
-    changed < 0 ? '' : `, where p${changed + definitions.first}'s input has to change`;
+  const place =
+    changed < 0 ? lead : `the links stop before p${changed + definitions.first}'s input changes`;
   return {
-    text: `${lead}${purpose}, and no statement gives ${link}`,
+    text: `${place}, and no statement gives ${link}`,
     statement: once(() => missingStatement(source.members, target.members, graph, definitions)),
   };
 }

@@ -161,7 +161,7 @@ law([fc.integer({ min: 3, max: 5 }), fc.subarray(STATEMENTS, { minLength: 1, max
 
 test('an input change is named even if the file has no name for its other side', async () => {
   const lines = [...PROOFS['own names'].slice(0, 3), 'X_k ~ Y_{k,0}', 'Y_{k,j} ~ Y_{k,j+1}'];
-  expect((await errorIn(lines, BOUND))?.hint).toMatch(/p0's input has to change.* ~ 1000 p0@1$/);
+  expect((await errorIn(lines, BOUND))?.hint).toMatch(/before p0's input changes.* ~ 1000 p0@1$/);
 });
 
 test('the missing statement is named for a family with many indices', async () => {
