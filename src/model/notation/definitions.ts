@@ -43,6 +43,13 @@ interface OrderedDefinition extends Definition {
   readonly members: Map<number | string, ExistingInstance | null>;
 }
 
+/** The definitions of a family, arranged so that a lookup need not try them all. */
+interface FamilyIndex {
+  /** Those that define one member, by its indices. */
+  readonly single: Map<number | string, OrderedDefinition[]>;
+  readonly withVariables: OrderedDefinition[];
+}
+
 /** How many inputs and receivers the remembered members may hold together. */
 const MAX_REMEMBERED = 10_000_000;
 
@@ -60,6 +67,7 @@ const REGION_COST = 200;
 export class Definitions implements PatternContext {
   readonly assignments: Assignments = new Assignments(this);
   readonly #families = new Map<string, OrderedDefinition[]>();
+  readonly #indexes = new Map<readonly OrderedDefinition[], FamilyIndex>();
   /** The members of each family, by the order of its last definition that is visible. */
   readonly #regions = new Map<number, Region>();
   /** The author's definitions, in their order. */
@@ -119,7 +127,7 @@ export class Definitions implements PatternContext {
       return intersection(memberRegions(indicesOf(name), own), modelValues(model));
     });
     // Spreading the definition would make a large family several times as slow to look through.
-    family.push({
+    const definition: OrderedDefinition = {
       name,
       body,
       conditions,
@@ -129,8 +137,38 @@ export class Definitions implements PatternContext {
       region,
       fixed,
       members: new Map(),
-    });
+    };
+    family.push(definition);
     this.#families.set(familyOf(name), family);
+    this.#addToIndex(family, definition);
+  }
+
+  #addToIndex(family: readonly OrderedDefinition[], definition: OrderedDefinition): void {
+    const index: FamilyIndex = this.#indexes.get(family) ?? {
+      single: new Map(),
+      withVariables: [],
+    };
+    this.#indexes.set(family, index);
+
+    const { fixed } = definition;
+    if (fixed.every((value) => value !== undefined)) {
+      const key = keyOf(fixed);
+      index.single.set(key, [...(index.single.get(key) ?? []), definition]);
+    } else {
+      index.withVariables.push(definition);
+    }
+  }
+
+  /** The definitions of a family that may give the member with these indices, in their order. */
+  #definitionsFor(
+    family: readonly OrderedDefinition[],
+    indices: readonly number[],
+  ): readonly OrderedDefinition[] {
+    const index = family.length > 1 ? this.#indexes.get(family) : undefined;
+    if (index === undefined) return family;
+    const single = index.single.get(keyOf(indices));
+    if (single === undefined) return index.withVariables;
+    return [...single, ...index.withVariables].sort((one, other) => one.order - other.order);
   }
 
   /**
@@ -150,7 +188,8 @@ export class Definitions implements PatternContext {
     const constraints = { variables, conditions, patterns: isUsable ? patterns : [] };
     for (const own of this.assignments.of(constraints)) {
       const indices = own && valuesOf(name, { ...modelValues(this.model), ...own.values });
-      const earlier = indices && family.find((it) => this.#memberOf(it, indices));
+      const earlier =
+        indices && this.#definitionsFor(family, indices).find((it) => this.#memberOf(it, indices));
       if (earlier) return earlier;
     }
     return undefined;
@@ -198,7 +237,7 @@ export class Definitions implements PatternContext {
     const family = this.#familyFor(name, visible) ?? [];
     const isOwn = family.length > 0;
     const indices = valuesOf(name, values);
-    for (const definition of family) {
+    for (const definition of this.#definitionsFor(family, indices)) {
       const found = definition.order < visible && this.#memberOf(definition, indices);
       if (found) return found;
     }

@@ -19,11 +19,19 @@ import { touchingUsers } from './dependents.js';
 
 type Doubt = Pick<ReadingGuess, 'assumed' | 'remedy'>;
 
+interface DefinitionPlace {
+  readonly order: number;
+  readonly general: Definition | undefined;
+}
+
 const DEFINE_OR_CORRECT = 'write := to define a name, or correct the equation';
 
 /** Checks the definitions and equations of a file, with a single call to `record`. */
 export class DefinitionGuesses {
   readonly #byName: ReadonlyMap<ExecutionPattern['start'], Definition>;
+  readonly #places: ReadonlyMap<Definition, DefinitionPlace>;
+  /** The statements that have a :=, so that their author means to define something. */
+  readonly #explicit: ReadonlySet<ChainStatement>;
   /** The names in the file, other than those that are being defined. */
   readonly #used: readonly NamePattern[];
 
@@ -32,6 +40,10 @@ export class DefinitionGuesses {
     readonly trials: StatementTrials,
   ) {
     this.#byName = new Map(text.definitions.all.map((it) => [it.name, it]));
+    this.#places = placesOf(text.definitions.all);
+    this.#explicit = new Set(
+      text.groups.flat().filter(({ terms }) => terms.some((it) => it.sign === ':=')),
+    );
     const names = text.groups
       .flat()
       .flatMap(namesIn)
@@ -89,9 +101,9 @@ export class DefinitionGuesses {
    */
   *#definingEquation(
     { name, body, conditions, line }: Definition,
-    { terms }: ChainStatement,
+    statement: ChainStatement,
   ): Work<Doubt | undefined> {
-    if (terms.some((it) => it.sign === ':=')) return undefined;
+    if (this.#explicit.has(statement)) return undefined;
     const namesakes = this.#used.filter((it) => it.letter === name.letter);
     const isKnownLetter = namesakes.length > 0 || name.letter === 'α' || name.letter === 'β';
     const isUnused = isKnownLetter && namesakes.every((it) => familyOf(it) !== familyOf(name));
@@ -114,12 +126,10 @@ export class DefinitionGuesses {
    *
    * If the family has a clause and the file uses the new member, this is a definition by cases.
    */
-  *#beyondFamily(definition: Definition, { terms }: ChainStatement): Work<Doubt | undefined> {
-    if (terms.some((it) => it.sign === ':=')) return undefined;
+  *#beyondFamily(definition: Definition, statement: ChainStatement): Work<Doubt | undefined> {
+    if (this.#explicit.has(statement)) return undefined;
     const { name, line } = definition;
-    const { all } = this.text.definitions;
-    const order = all.indexOf(definition);
-    const general = all.slice(0, order).find((it) => covers(it.name, name));
+    const { order = 0, general } = this.#places.get(definition) ?? {};
     if (general === undefined) return undefined;
     if (general.conditions.length > 0 && (yield* this.#isUsed(order))) return undefined;
     return {
@@ -211,6 +221,27 @@ export class DefinitionGuesses {
 
 function namesIn({ patterns }: ChainStatement): readonly NamePattern[] {
   return patterns.flatMap((it) => (it?.start.kind === 'name' ? it.start : []));
+}
+
+/** The number of each definition, and the first earlier one whose name covers its own. */
+function placesOf(all: readonly Definition[]): ReadonlyMap<Definition, DefinitionPlace> {
+  const places = new Map<Definition, DefinitionPlace>();
+  const withVariables: Definition[] = [];
+  // A name without variables covers only itself, and a file may have thousands of such names.
+  const firstNamed = new Map<string, Definition>();
+
+  for (const [order, definition] of all.entries()) {
+    const { name } = definition;
+    const indices = indicesOf(name);
+    const key = [familyOf(name), ...indices.map(({ text }) => text)].join();
+    const covering = [firstNamed.get(key), withVariables.find((it) => covers(it.name, name))];
+    const [general] = covering.flatMap((it) => it ?? []).sort((a, b) => a.line - b.line);
+    places.set(definition, { order, general });
+
+    if (variablesOf(indices).length > 0) withVariables.push(definition);
+    else if (!firstNamed.has(key)) firstNamed.set(key, definition);
+  }
+  return places;
 }
 
 /** Whether a name has the form of a more general one, as A_{k,n} has that of A_{k,j}. */
