@@ -4,7 +4,7 @@ import type { Context } from '../framework/host/context.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
-import { type CheckedProofs, checkFound } from './checkers.js';
+import { type CheckedProofs, checkFound, namesStatement } from './checkers.js';
 import {
   attemptEach,
   distinctErrors,
@@ -94,7 +94,7 @@ export async function checkProof(
     return checkSizes(context, proof, request, request.range);
   }
   const answer = await checkFound(context, proof, request.settings);
-  return { ...answer, reports: [answer.data] };
+  return { ...answer, reports: [answer.data], namesStatement: () => namesStatement(answer) };
 }
 
 function combinedAnswer(

@@ -26,6 +26,20 @@ const read = (path: string): string => readFileSync(path, 'utf8');
 const WRONG = 'sameview/chain 1\nn=3 f=1\n000\n~p2 000 p0@1-p2 # café\n';
 const FIXED = WRONG.replace('~p2', '~p1');
 
+test.each([
+  [[], true],
+  [['-n', '3..4'], true],
+  [['--claim', 'similar'], false],
+])('with %j, whether the statement that a hint names is added: %s', async (options, isAdded) => {
+  const unfinished = 'sameview/chain 1\nn=4 f=1\nα_j^i ~ α_{j+1}^i\n';
+  const path = write('a.chain', unfinished);
+  const { stdout } = await sameview(['check', path]);
+  const [, statement] = /Add "(.*?)"/.exec(stdout)!;
+
+  expect((await sameview(['check', path, '--fix', ...options])).exit).toBe(0);
+  expect(read(path)).toBe(isAdded ? `${unfinished}${statement}\n` : unfinished);
+});
+
 law(
   [
     fc.constantFrom(
