@@ -35,6 +35,9 @@ const CHUNK_SIZE = 1 << 18;
 
 const TEMPORARY_PREFIX = '.sameview-';
 
+/** The user ID with which `chown` changes only the group. */
+const SAME_OWNER = -1;
+
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
 export class DiskFiles implements Files {
   readonly #inputs = new Set<string>();
@@ -102,9 +105,11 @@ export class DiskFiles implements Files {
       // A rename needs only the folder's permission, so it could replace another user's file.
       if (!this.isForced) {
         await access(destination, constants.W_OK);
+        if (changesGroupAccess(existing, await stat(temporary))) {
+          const reason = 'it would lose its group, of which you are not a member';
+          throw unwritable(path, reason, 'use --force to change it anyway');
+        }
       }
-      // Only root may give a file away. For other users, the file becomes their own.
-      await chown(temporary, existing.uid, existing.gid).catch(() => undefined);
 
       if (!(await readFile(destination)).equals(original)) {
         throw unwritable(path, 'it changed while it was being checked', 'run the command again');
@@ -162,7 +167,7 @@ export class DiskFiles implements Files {
     return lazyTarget(this.io, () =>
       openTarget(path, temporary, 'wx', async (isComplete) => {
         if (!isComplete) return rm(temporary, { force: true });
-        if (existing !== undefined) await chmod(temporary, existing.mode & 0o7777);
+        if (existing !== undefined) await copyAccess(existing, temporary);
         await publish(temporary, destination);
       }),
     );
@@ -192,6 +197,22 @@ export class DiskFiles implements Files {
 /** Whether a name is that of an output file that is still being written. */
 export function isTemporaryName(name: string): boolean {
   return name.startsWith(TEMPORARY_PREFIX) && name.endsWith('.tmp');
+}
+
+/** Gives a new file the mode of the one that it replaces and, if allowed, its group and owner. */
+async function copyAccess({ uid, gid, mode }: Stats, path: string): Promise<void> {
+  // Only root may give a file away, but every member of a group may give a file that group.
+  await chown(path, uid, gid)
+    .catch(() => chown(path, SAME_OWNER, gid))
+    .catch(() => undefined);
+  // This comes last, because a change of owner clears the set-user-ID and set-group-ID bits.
+  await chmod(path, mode & 0o7777);
+}
+
+/** Whether a file's group has changed, and has other permissions than everybody else. */
+function changesGroupAccess(before: Stats, after: Stats): boolean {
+  const groupPermissions = (before.mode >> 3) & 0o7;
+  return after.gid !== before.gid && groupPermissions !== (before.mode & 0o7);
 }
 
 function kindOf(it: Stats | Dirent): FolderEntry['kind'] {

@@ -1,21 +1,31 @@
-import { bisect } from '../collections/bisect.js';
-import { bytesOf, GrowingBuffer, readableText, textOf } from './bytes.js';
+import { bytesOf, GrowingBuffer, textOf } from './bytes.js';
 import type { FixEdit } from './diagnostic.js';
 import { utf16Of } from './encoding.js';
+import { typedParts, typedText } from './typed-text.js';
+import { windows1252Bytes } from './windows-1252.js';
 
 /**
  * Applies edits to a file, and keeps every other byte. New text gets the file's encoding, and the
- * line ending of the line that it is added to. Returns undefined if the encoding is a legacy one
- * and the new text is not ASCII, because the code page is only a guess.
+ * line ending of the line that it is added to. Returns undefined if the file is in Windows-1252,
+ * and the edited text cannot be written in that encoding.
  * @param edits in the order of the text, with positions in the text that readers see
  */
 export function editedBytes(bytes: Uint8Array, edits: readonly FixEdit[]): Uint8Array | undefined {
-  const encoding = encodingOf(bytes);
-  const isLegacy = encoding === UTF8 && textOf(bytes) === undefined;
-  if (isLegacy && edits.some(({ text }) => /\P{ASCII}/u.test(text))) {
-    return undefined;
+  const utf16 = utf16Of(bytes);
+  if (utf16 !== undefined) {
+    return applyEdits(bytes, edits, utf16Encoding(utf16));
+  }
+  if (textOf(bytes) !== undefined) {
+    return applyEdits(bytes, edits, UTF8);
   }
 
+  // The code page may lack a character, and the edited line may be one that is read as UTF-8.
+  const edited = applyEdits(bytes, edits, WINDOWS_1252);
+  const intended = applyEdits(bytesOf(typedText(bytes)), edits, UTF8);
+  return typedText(edited) === typedText(intended) ? edited : undefined;
+}
+
+function applyEdits(bytes: Uint8Array, edits: readonly FixEdit[], encoding: Encoding): Uint8Array {
   const lines = fileLines(bytes, encoding);
   const edited = new GrowingBuffer();
   let copied = 0;
@@ -33,20 +43,25 @@ interface Encoding {
   /** The number of bytes in a code unit. */
   readonly width: number;
   readonly encode: (text: string) => Uint8Array;
-  /** Keeps a byte order mark, and replaces invalid bytes with U+FFFD. */
-  readonly decode: (bytes: Uint8Array) => string;
+  /** The number of bytes that the first `count` UTF-16 code units of a line take. */
+  readonly prefixSize: (line: Uint8Array, count: number) => number;
 }
 
-/** This serves for legacy encodings too, because fixes are searched in the same decoded text. */
-const UTF8: Encoding = { width: 1, encode: bytesOf, decode: readableText };
+const UTF8: Encoding = { width: 1, encode: bytesOf, prefixSize: typedPrefixSize };
+const WINDOWS_1252: Encoding = { width: 1, encode: windows1252Bytes, prefixSize: typedPrefixSize };
 
-function encodingOf(bytes: Uint8Array): Encoding {
-  const name = utf16Of(bytes);
-  if (name === undefined) {
-    return UTF8;
+function typedPrefixSize(line: Uint8Array, count: number): number {
+  let size = 0;
+  let left = count;
+  for (const { text, isUtf8 } of typedParts(line)) {
+    const prefix = text.slice(0, left);
+    size += isUtf8 ? bytesOf(prefix).length : prefix.length;
+    left -= prefix.length;
   }
+  return size;
+}
 
-  const decoder = new TextDecoder(name, { ignoreBOM: true });
+function utf16Encoding(name: 'utf-16le' | 'utf-16be'): Encoding {
   const encode = (text: string): Uint8Array => {
     const units = new DataView(new ArrayBuffer(2 * text.length));
     for (let i = 0; i < text.length; i++) {
@@ -54,7 +69,7 @@ function encodingOf(bytes: Uint8Array): Encoding {
     }
     return new Uint8Array(units.buffer);
   };
-  return { width: 2, encode, decode: (part) => decoder.decode(part) };
+  return { width: 2, encode, prefixSize: (line, count) => Math.min(2 * count, line.length) };
 }
 
 interface FileLine {
@@ -69,7 +84,7 @@ function fileLines(bytes: Uint8Array, { width, encode }: Encoding): readonly Fil
   const hasAt = (offset: number, part: Uint8Array): boolean =>
     part.every((byte, i) => bytes[offset + i] === byte);
   const endings = ['\r\n', '\r', '\n'].map((text) => ({ text, encoded: encode(text) }));
-  const byteOrderMark = encode('\ufeff');
+  const byteOrderMark = (width === 1 ? bytesOf : encode)('\ufeff');
 
   const lines: FileLine[] = [];
   let start = hasAt(0, byteOrderMark) ? byteOrderMark.length : 0;
@@ -101,14 +116,7 @@ function spliceFor(
     return { from: end, to: end, text: ['', ...added].join(ending) };
   }
 
-  const from = byteOffset(line, edit.column - 1, encoding);
-  const to = byteOffset(line, edit.column - 1 + edit.length, encoding);
+  const from = line.start + encoding.prefixSize(line.content, edit.column - 1);
+  const to = line.start + encoding.prefixSize(line.content, edit.column - 1 + edit.length);
   return { from, to, text: newLines.join(ending) };
-}
-
-/** Returns the offset in the file after the first `count` UTF-16 code units of a line. */
-function byteOffset({ start, content }: FileLine, count: number, { decode }: Encoding): number {
-  const isBeyond = (index: number): boolean =>
-    decode(content.subarray(0, index + 1)).length > count;
-  return start + bisect(0, content.length, isBeyond);
 }

@@ -1,6 +1,7 @@
 import { bytesOf, GrowingBuffer, readableText, textOf } from './bytes.js';
 import { type Invalid, invalid, type Position } from './diagnostic.js';
 import type { Reading } from './reading.js';
+import { windows1252Text } from './windows-1252.js';
 
 export interface Decoded {
   readonly kind: 'text';
@@ -105,13 +106,8 @@ export function utf16Of([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | und
   return (a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d) ? 'utf-16be' : undefined;
 }
 
-/** The characters for bytes 0x80 to 0x9F. Unassigned bytes remain control characters. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
-
 /** Decodes Windows-1252. Returns undefined if the result looks like binary data. */
 function decodeWindows1252(bytes: Uint8Array): string | undefined {
-  const text = Array.from(bytes, (it) =>
-    it >= 0x80 && it < 0xa0 ? WINDOWS_1252[it - 0x80]! : String.fromCharCode(it),
-  ).join('');
+  const text = windows1252Text(bytes);
   return /[^\P{Cc}\t\n\f\r\v]/u.test(text) ? undefined : text;
 }

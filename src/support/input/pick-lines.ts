@@ -1,9 +1,8 @@
-import { readableText } from './bytes.js';
-import { decode } from './encoding.js';
 import { linesOf, type TextSource } from './input.js';
 import { LineSplitter, MAX_LINE_BYTES } from './lines.js';
 import { withoutColours } from './pasted-text.js';
 import { Reading } from './reading.js';
+import { typedText } from './typed-text.js';
 
 /**
  * Reads the lines with the given numbers (counted from 1) as the user typed them. Stops after the
@@ -23,8 +22,7 @@ export async function pickLines(
     if (!wanted.has(line)) return undefined;
     const content = bytes.subarray(start, end);
     const at = { line, column: 1 };
-    const decoded = decode(content, at, reading);
-    const typed = decoded.kind === 'text' ? decoded.text : readableText(content);
+    const typed = typedText(content);
     // The readers do not count a byte-order mark or the codes of a coloured line as columns.
     const bare = line === 1 ? typed.replace(/^\ufeff/, '') : typed;
     picked.set(line, bare[0] === '\x1b' ? withoutColours(bare, at, reading) : bare);

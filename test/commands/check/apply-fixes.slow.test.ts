@@ -1,5 +1,6 @@
 import {
   chmodSync,
+  chownSync,
   lstatSync,
   readdirSync,
   readFileSync,
@@ -70,6 +71,43 @@ law(
   expect(readFileSync(path)).toEqual(saved(FIXED));
 });
 
+/** Drafts with signs that Windows-1252 has, and the option that each one needs. */
+const DRAFTS = [
+  [
+    'n=4 f=1\nalpha^i = alpha_0^i ~ alpha_1^i ~ … ~ alpha_{n-1}^i ~ beta_{n-1}^i ~ … ~ ' +
+      'beta_0^i = alpha^{i+2}',
+    '--fix',
+  ],
+  ['n=3 f=1\n000\n~p1\xa0000 p0@1–p2\n~p1 000 p0@1', '--fix'],
+  ['n=3 f=1\n000\n~p1\xa0000 p0@1–p2', '--fix --next'],
+] as const;
+
+const inWindows1252 = (text: string): Buffer =>
+  Buffer.from(text.replaceAll('…', '\x85').replaceAll('–', '\x96'), 'latin1');
+
+law(
+  [
+    fc.constantFrom(...DRAFTS),
+    fc.constantFrom('', ' # café', ' # 1 – 2 … n'),
+    fc.constantFrom('\n', '\r\n'),
+  ],
+  { numRuns: 24 },
+)('a text gets the same fix in every encoding', async ([draft, options], comment, ending) => {
+  const text = `sameview/chain 1\n${draft}${comment}\n`.replaceAll('\n', ending);
+  const fixedFile = async (bytes: Buffer): Promise<Buffer> => {
+    const path = join(folder, 'a.chain');
+    writeFileSync(path, bytes);
+    await sameview(['check', path, ...options.split(' ')]);
+    return readFileSync(path);
+  };
+
+  const fixed = (await fixedFile(Buffer.from(text))).toString();
+  expect(fixed).not.toBe(text);
+  for (const encode of [inWindows1252, (it: string) => Buffer.from(`\ufeff${it}`, 'utf16le')]) {
+    expect(await fixedFile(encode(text))).toEqual(encode(fixed));
+  }
+});
+
 test.each(['human', 'json', 'junit', 'sarif', 'github'])(
   '--fix prints the diff as a note, and then the %s output of the fixed file',
   async (reporter) => {
@@ -134,6 +172,43 @@ posixTest('--fix writes through a symbolic link, and keeps the permissions', asy
   expect(read(target)).toBe(FIXED);
   expect(lstatSync(link).isSymbolicLink()).toBe(true);
   expect(statSync(target).mode & 0o777).toBe(0o640);
+});
+
+const [OWNER, USER, TEAM] = [1001, 1002, 2000];
+
+/** Replaces a file of the team as a user who is not its owner. Only root can set that up. */
+async function replaceAsUser(mode: number, groups: readonly number[]): Promise<string> {
+  const path = write('a.chain', WRONG);
+  chmodSync(folder, 0o777);
+  chownSync(path, OWNER, TEAM);
+  chmodSync(path, mode);
+
+  const ownGroups = process.getgroups!();
+  const ownGroup = process.getegid!();
+  process.setgroups!(groups);
+  process.setegid!(USER);
+  process.seteuid!(USER);
+  try {
+    await new DiskFiles(testIo()).replace(path, Buffer.from(WRONG), Buffer.from(FIXED));
+    return path;
+  } finally {
+    process.seteuid!(0);
+    process.setegid!(ownGroup);
+    process.setgroups!(ownGroups);
+  }
+}
+
+const rootTest = test.runIf(process.getuid?.() === 0);
+
+rootTest('a file keeps its group if a member of that group replaces it', async () => {
+  const { gid, mode } = statSync(await replaceAsUser(0o660, [TEAM]));
+  expect([gid, mode & 0o777]).toEqual([TEAM, 0o660]);
+});
+
+rootTest('a file that would lose its group is replaced only if nobody loses access', async () => {
+  await expect(replaceAsUser(0o676, [])).rejects.toThrow('it would lose its group');
+  expect(readdirSync(folder)).toEqual(['a.chain']);
+  expect(read(await replaceAsUser(0o666, []))).toBe(FIXED);
 });
 
 posixTest('--fix needs --force for a read-only file, and still fixes the others', async () => {

@@ -51,10 +51,18 @@ test.each([
   expect(new TextDecoder().decode(edited)).toBe('a\r\nb\r\nc');
 });
 
-test('a legacy encoding keeps its bytes, and takes only ASCII', () => {
+test('a file in Windows-1252 takes the characters of that code page, and no others', () => {
   const original = Buffer.from('a\xa0b # caf\xe9\n', 'latin1');
   const edit = { line: 1, column: 3, length: 1 };
-  const edited = editedBytes(original, [{ ...edit, text: 'c' }]);
-  expect(Buffer.from(edited ?? []).toString('latin1')).toBe('a\xa0c # caf\xe9\n');
+  const edited = editedBytes(original, [{ ...edit, text: 'c…' }]);
+  expect(Buffer.from(edited ?? []).toString('latin1')).toBe('a\xa0c\x85 # caf\xe9\n');
   expect(editedBytes(original, [{ ...edit, text: 'α' }])).toBeUndefined();
+});
+
+test('a line in UTF-8 stays in UTF-8 if only its comment is in Windows-1252', () => {
+  const saved = (code: string) => Buffer.concat([Buffer.from(code), Buffer.from('#é', 'latin1')]);
+  const edit = { line: 1, column: 5, length: 1 };
+  const edited = editedBytes(saved('α ≈ b'), [{ ...edit, text: 'c' }]);
+  expect(Buffer.from(edited ?? [])).toEqual(saved('α ≈ c'));
+  expect(editedBytes(saved('α ≈ b'), [{ ...edit, text: '…' }])).toBeUndefined();
 });
