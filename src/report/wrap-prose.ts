@@ -11,6 +11,9 @@ const COLOUR = /\x1b\[[\d;]*m/g;
 const DRAWING = /[\u2500-\u25ff]|--[-*o>]|^\s*(?:\||\$ )/;
 const SENTENCE = /(?: [a-z]{2,}[,.;]?\b.*?){3}/;
 
+/** The start of an item in a tree, such as a goal. Its text is prose. */
+const BRANCH = /^ *└ /;
+
 /** A diagnostic's location, a command up to the end of the line, and a quotation. */
 const UNBREAKABLE = /^\S.{0,200}?:\d+:\d+:|(?<=^\s*|: )(?:npx )?sameview .*|"[^"]*"|(?<= )'[^']*'/g;
 
@@ -25,7 +28,8 @@ export function wrapProse(text: string, width: number, verbatim: readonly string
 
 function wrapLine(line: string, width: number, verbatim: readonly string[]): string {
   const plain = line.replace(COLOUR, '');
-  if (stringWidth(plain) <= width || DRAWING.test(plain)) return line;
+  const branch = BRANCH.exec(plain)?.[0] ?? '';
+  if (stringWidth(plain) <= width || DRAWING.test(plain.slice(branch.length))) return line;
   const indent = plain.search(/\S|$/);
   const lastColumn = plain.trimEnd().lastIndexOf('  ') + 2;
   const start = lastColumn > indent + 1 ? lastColumn : indent;

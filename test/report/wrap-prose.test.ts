@@ -44,6 +44,12 @@ test.each([
   expect(wrapProse(line, 30)).toBe(line);
 });
 
+test('an item of a tree wraps below its own text', () => {
+  expect(wrapProse('    └ silence p0, or the others would see it', 30)).toBe(
+    '    └ silence p0, or the\n      others would see it',
+  );
+});
+
 test("a table's last column wraps within itself", () => {
   expect(wrapProse('  p3  differs  receives the message only in the second', 40)).toBe(
     '  p3  differs  receives the message only\n               in the second',

@@ -40,6 +40,8 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   /** The verdict is about this question, even if the chain has a weaker model or problem. */
   readonly question?: ProblemQuestion | undefined;
   readonly statements?: StatementsSummary | undefined;
+  /** Whether open goals follow the verdict, which then does not mention other problems. */
+  readonly hasGoals?: boolean;
 };
 
 type ChainEnds = Pick<ProvenChain, 'model' | 'start' | 'end' | 'shard'>;
@@ -68,7 +70,7 @@ export function conclusion(
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
     return [`${subject} ${ends}.`, capitalize(impossibility(askedModel(proven)))];
   }
-  if (!shard && needsStandardValidity(proven))
+  if (!shard && !proven.hasGoals && needsStandardValidity(proven))
     return [`${length} ${ends}, with failures at an end.`, `It ${NEEDS_STANDARD_VALIDITY}.`];
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven, first)];

@@ -30,6 +30,25 @@ describe('the open goals', () => {
     expect(next?.fix).toBeUndefined();
   });
 
+  test('replace the remarks on other problems and claims, but not the warning', async () => {
+    const { stdout: proof } = await sameview('generate -n 3 -f 1');
+    const lines = proof.trimEnd().split('\n');
+    const remark = /--problem|--claim|validity/;
+
+    for (let end = lines.findIndex((line) => line.startsWith('~')); end < lines.length; end++) {
+      const stdin = lines.slice(0, end).join('\n');
+      const { stdout, stderr } = await sameview('check -', { stdin });
+      expect(stdout).toContain('Open goals');
+      expect(stderr).toContain('claim.unproven');
+      expect(stdout + stderr).not.toMatch(remark);
+    }
+
+    const stdin = lines.slice(0, -1).join('\n');
+    expect((await sameview('check - --claim bound', { stdin })).stdout).not.toMatch(remark);
+    expect((await sameview('check - --hints few', { stdin })).stdout).toMatch(remark);
+    expect((await sameview('check - --json', { stdin })).stdout).toContain('standard validity');
+  });
+
   test('are cut down to the innermost ones', async () => {
     const { stdout: proof } = await sameview('generate -n 5 -f 3');
     const lines = proof.split('\n');

@@ -47,7 +47,8 @@ test.each([
   ['', 0],
   ['--claim bound', 1],
 ])('check %s explains a chain that needs standard validity', async (option, exit) => {
-  const checked = await sameview(`check - ${option}`, { stdin: WITH_CRASH });
+  // A file would get its open goals instead.
+  const checked = await sameview(`check '${EXECUTIONS.slice(0, -2).join(' ~ ')}' -f 1 ${option}`);
   expect(checked).toMatchObject({
     exit,
     stdout: expect.stringContaining('but not under weak validity'),
