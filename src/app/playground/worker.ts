@@ -6,6 +6,7 @@ import { missingFrom } from '../../explorer/editing/status.js';
 import { packText } from '../../explorer/editor/packed-text.js';
 import { hashesOf } from '../../explorer/html.js';
 import type { CheckReport } from '../../report/chain/check-report.js';
+import { errorSentences } from '../../report/chain/error-sentences.js';
 import { progressText } from '../../report/progress.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { TaskDescription } from '../../support/work.js';
@@ -117,8 +118,10 @@ function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
     if (!('diagnostic' in it)) return [];
     const { code, at, message, hint, fix } = it.diagnostic;
     // The error of an algorithm's own language says more than sameview's code for it.
-    const words = code.startsWith('algorithm.') ? message : `${code}: ${message}`;
-    return at === undefined ? [] : [{ source: it.source, at, message: words, hint, fix }];
+    const words = code.startsWith('algorithm.')
+      ? { message }
+      : { code, message: (it.sentences ?? errorSentences({ message })).join(' ') };
+    return at === undefined ? [] : [{ source: it.source, at, ...words, hint, fix }];
   });
   return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
     ({ source, at, ...words }) => ({ file: source.replace(/^\.\//, ''), ...at, ...words }),

@@ -34,7 +34,7 @@ export interface Board {
   readonly round?: number;
   readonly handles?: readonly Handle[];
   /** A label that points the reader to one handle. */
-  readonly cue?: { readonly handle: Handle; readonly words: string };
+  readonly cue?: { readonly handle: Handle; readonly words: string } | undefined;
 }
 
 /** What a Byzantine process sends, and how that differs from the algorithm's own message. */

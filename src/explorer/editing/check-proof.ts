@@ -5,6 +5,7 @@ import { withForms, withLemmaFix, withReadingFix } from '../../proof/fix/lemmas/
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict } from '../../proof/lemmas/errors/explain.js';
 import { readProofDraft } from '../../proof/lemmas/format/read.js';
+import { proofErrorSentences } from '../../report/chain/error-sentences.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import type { Input } from '../../support/input/input.js';
 import { runToEnd } from '../../support/work.js';
@@ -25,6 +26,7 @@ export async function checkEditedProof(
   | {
       readonly verdict: 'error' | 'rejected' | 'not finished';
       readonly fault: Diagnostic;
+      readonly sentences?: readonly string[];
       readonly findFix?: () => Promise<Diagnostic>;
     }
 > {
@@ -51,6 +53,7 @@ export async function checkEditedProof(
   return {
     verdict: 'rejected',
     fault,
+    sentences: proofErrorSentences(error),
     findFix: async () => (await withLemmaFix(error, read, model)).diagnostic,
   };
 }

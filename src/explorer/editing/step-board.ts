@@ -2,11 +2,12 @@ import { type Board, boardMessages } from '../../draw/board/board.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { formatNumbered } from '../../model/notation/notation.js';
+import { formatExecution, formatNumbered } from '../../model/notation/notation.js';
+import type { NextStep } from '../../proof/next/next-step.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
 import { DecisionTracker, type ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { compare } from '../../similarity/link/comparison.js';
-import { input } from '../lesson/move.js';
+import { input, message } from '../lesson/move.js';
 import type { Draft, DraftStep } from './draft.js';
 
 const TAP = 'Tap a message or an input to write the next line.';
@@ -64,6 +65,25 @@ export function tappableBoard(draft: Draft, step: DraftStep, before: Execution |
   const plain: Board = { comparison, names: { first }, marks: 'none', decisions, wrong };
   const handles = [...comparison.processes.map(input), ...boardMessages(plain)];
   return { ...plain, handles, marks: before ? 'step' : 'none' };
+}
+
+/** Points to the handle whose tap achieves the next goal, if the goals continue from this step. */
+export function goalCue(step: DraftStep, next: NextStep): Board['cue'] {
+  const goal = next.goals.at(-1);
+  const continuesHere =
+    step.at.line === next.at.line &&
+    formatExecution(step.execution) === formatExecution(next.execution);
+  if (goal === undefined || !continuesHere) return undefined;
+
+  switch (goal.kind) {
+    case 'change-input':
+      return { handle: input(goal.process), words: 'next' };
+    case 'remove':
+    case 'deliver':
+      return { handle: message(goal.process, goal.receiver, goal.round), words: 'next' };
+    default:
+      return undefined;
+  }
 }
 
 /**

@@ -7,6 +7,7 @@ import type { CheckAnswer } from '../answer.js';
 import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { faultAnswer, verdictHead } from './check-answer.js';
+import { proofErrorSentences } from './error-sentences.js';
 import { renderComparisons } from './similarity.js';
 import { viewTable } from './view-table.js';
 
@@ -19,17 +20,15 @@ const TRAIL_ENDS = 4;
 const MAX_COMPARED = 12;
 
 /** The answer for a rejected proof with lemmas, with one instance of its error. */
-export function proofErrorAnswer(
-  file: string,
-  model: Model,
-  { diagnostic, details }: ProofError,
-): CheckAnswer {
+export function proofErrorAnswer(file: string, model: Model, error: ProofError): CheckAnswer {
+  const { diagnostic, details } = error;
   const answer = faultAnswer({ kind: 'rejected', file, diagnostic, model, links: 0 });
   if (details === undefined) return answer;
   const { code, at } = diagnostic;
   return {
     ...answer,
     data: { ...answer.data, instance: instanceData(details) },
+    findings: [{ source: file, diagnostic, sentences: proofErrorSentences(error) }],
     text: (screen) => {
       const { style } = screen;
       const paragraphs = [

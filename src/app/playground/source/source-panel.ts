@@ -122,7 +122,8 @@ export class SourcePanel {
   }
 
   showGoals(goals: ProgramOutput['goals'], askForLine: () => void): void {
-    this.editing.goals.show(goals?.file === this.editing.file ? goals.next : undefined, askForLine);
+    const { builder, file } = this.editing;
+    builder.showGoals(goals?.file === file ? goals.next : undefined, askForLine);
   }
 
   #chainOptions(): ChainOptions | string | undefined {

@@ -1,6 +1,7 @@
 import { type Board, handleName } from '../../../draw/board/board.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
 import { formatNumbered } from '../../../model/notation/notation.js';
+import type { NextStep } from '../../../proof/next/next-step.js';
 import { TextWriter } from '../../../proof/write/text-writer.js';
 import { readableText } from '../../../support/input/bytes.js';
 import type { Position } from '../../../support/input/diagnostic.js';
@@ -14,11 +15,12 @@ import {
 } from '../../editing/draft.js';
 import { instanceAt } from '../../editing/instance.js';
 import { goalOf } from '../../editing/status.js';
-import { promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
+import { goalCue, promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
 import type { Editor } from '../../editor/editor.js';
 import { type Child, fill, h, set } from '../dom.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
+import { GoalsPanel } from './goals-panel.js';
 
 /** The maximum number of processes, and of rounds, whose messages a finger can tell apart. */
 const MAX_SIZE = 8;
@@ -39,6 +41,7 @@ export class ChainBuilder {
   readonly #prompt = h('p', { 'aria-live': 'polite' });
   readonly #choices = h('div', { class: 'row', role: 'group', 'aria-label': 'Witness' });
   readonly #empty = textButton('Start empty', () => this.#startEmpty());
+  readonly #goals: GoalsPanel;
   readonly element: HTMLElement;
   #tap: ((name: string | undefined) => void) | undefined;
   /** What the draft was read from, so that moving the cursor does not read it again. */
@@ -46,6 +49,10 @@ export class ChainBuilder {
   #options: ChainOptions | string | undefined;
   /** The false instance in the current text, once the check has found one. */
   #fault: Position | undefined;
+  /** The open goals, and the text that they were planned for. */
+  #plan: { readonly next: NextStep; readonly text: string } | undefined;
+  /** The step on the board, if that can be tapped. */
+  #step: DraftStep | undefined;
   #job = 0;
   draft: Draft | undefined;
 
@@ -56,6 +63,7 @@ export class ChainBuilder {
     readonly open: (text: string) => void,
   ) {
     this.#view = new View((name) => this.#tap?.(name));
+    this.#goals = new GoalsPanel(editor);
     this.element = h(
       'section',
       { class: 'builder', 'aria-label': 'Build the chain', hidden: true },
@@ -63,6 +71,7 @@ export class ChainBuilder {
       h('div', { class: 'board-scroller' }, this.#view.element),
       this.#prompt,
       this.#choices,
+      this.#goals.element,
     );
   }
 
@@ -100,8 +109,19 @@ export class ChainBuilder {
     if (this.draft?.hasStatements) this.show(this.#options);
   }
 
+  /**
+   * Lists the open goals below the board, and marks the next one on it.
+   * @param askForLine must lead to another call, in which `next` has its line
+   */
+  showGoals(next: NextStep | undefined, askForLine?: () => void): void {
+    this.#goals.show(next, askForLine);
+    this.#plan = next && { next, text: this.editor.text };
+    this.#markGoal();
+  }
+
   #disable(reason: string | undefined): void {
     this.#tap = undefined;
+    this.#step = undefined;
     set(this.#view.element, 'hidden', true);
     fill(this.#prompt, reason);
     fill(this.#facts);
@@ -129,6 +149,11 @@ export class ChainBuilder {
     this.#view.show(board);
   }
 
+  #markGoal(): void {
+    const next = this.#plan?.text === this.editor.text ? this.#plan.next : undefined;
+    this.#view.showCue(next && this.#step && goalCue(this.#step, next));
+  }
+
   #showStep(draft: Draft, index: number): void {
     const { model, first, steps } = draft;
     const step = steps.at(index)!;
@@ -145,13 +170,16 @@ export class ChainBuilder {
     fill(this.#choices, before && this.#witnessButtons(step, first));
     if (hadFocus) this.#choices.querySelector<HTMLElement>('[aria-pressed=true]')?.focus();
     const board = tappableBoard(draft, step, isMarked ? before : undefined);
+    this.#step = step;
     this.#draw(board, facts);
+    this.#markGoal();
     this.#tap = (name) => {
       const handle = board.handles!.find((it) => handleName(it) === name);
       const next = handle && afterTap(draft, execution, handle);
       if (typeof next === 'string') {
         fill(this.#prompt, `The model does not allow that: ${next}.`);
         this.#view.show(board, 'shake');
+        this.#markGoal();
       } else if (next) this.editor.rewrite(at.line, (line) => withStep(line, draft, index, next));
     };
   }

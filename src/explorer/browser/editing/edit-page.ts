@@ -1,3 +1,4 @@
+import { errorSentences } from '../../../report/chain/error-sentences.js';
 import { once } from '../../../support/collections/lazy.js';
 import { capitalize } from '../../../support/text/capitalize.js';
 import { type ChainSource, writtenSource } from '../../editable-text.js';
@@ -216,30 +217,30 @@ export class EditPage implements Mode {
     const hasLinks = verdict === 'rejected' && formatOf(this.#source) === 'chain';
     this.#leave.disabled = fault !== undefined && !hasLinks;
     const findFix = this.#showGoals(status, signal);
-    const place = { file: this.#editing.file, line: 1, column: 1, ...fault?.at };
-    this.#editing.mark(
-      fault
-        ? [{ ...place, findFix, hint: fault.hint, message: `${fault.code}: ${fault.message}` }]
-        : [],
-    );
+    if (fault === undefined) return this.#editing.mark([]);
+
+    const { code, at, hint } = fault;
+    const place = { file: this.#editing.file, line: 1, column: 1, ...at };
+    const message = (status.sentences ?? errorSentences(fault)).join(' ');
+    this.#editing.mark([{ ...place, code, message, hint, findFix }]);
   }
 
   /** Shows the open goals. Returns a search for a fix that shows them too if it finds none. */
   #showGoals({ next, plan, findFix }: SourceStatus, signal: AbortSignal): SourceStatus['findFix'] {
-    const { goals } = this.#editing;
+    const { builder } = this.#editing;
     const askForLine = async (): Promise<void> => {
       const planned = await plan?.({ withLine: true });
       if (signal.aborted) return;
-      goals.show(planned);
+      builder.showGoals(planned);
       if (!planned?.fix) this.#editing.tell('No next line was found for this chain.');
     };
-    goals.show(next, askForLine);
+    builder.showGoals(next, askForLine);
     if (findFix === undefined) return undefined;
 
     return async () => {
       const found = await findFix();
       const planned = found.fix ? undefined : await plan?.({ withLine: false });
-      if (!signal.aborted) goals.show(planned, askForLine);
+      if (!signal.aborted) builder.showGoals(planned, askForLine);
       return found;
     };
   }

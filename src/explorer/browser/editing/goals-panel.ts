@@ -41,12 +41,15 @@ export class GoalsPanel {
     };
     this.#act = fix ? insert : askForLine;
 
-    const lines = describeNextStep(next).map((line) => h('p', {}, line));
-    fill(this.#goals, lines);
+    fill(this.#goals, describeNextStep(next).map(goalLine));
     fill(this.#line, fix?.lines.map((line) => line.text).join('\n'));
     fill(this.#button, fix ? 'Insert' : 'Show next line');
     set(this.#button, 'hidden', this.#act === undefined);
-    // If the panel is too short for all goals, the innermost one matters most.
-    this.element.scrollTop = this.element.scrollHeight;
   }
+}
+
+/** Puts the branch of the goal tree in a column of its own, so that the text wraps next to it. */
+function goalLine(line: string): HTMLElement {
+  const textStart = line.search(/[^ └]/);
+  return h('p', {}, h('span', {}, line.slice(0, textStart)), line.slice(textStart));
 }

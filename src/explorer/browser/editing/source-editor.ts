@@ -10,11 +10,11 @@ import type { BoardView } from '../widgets/board-view.js';
 import { menu, textButton } from '../widgets/controls.js';
 import { save } from '../widgets/download.js';
 import { ChainBuilder } from './chain-builder.js';
-import { GoalsPanel } from './goals-panel.js';
 
 /** A diagnostic or note about a location in a file. */
 export interface FileRemark extends ErrorMark {
   readonly file: string;
+  readonly code?: string;
   readonly fix?: Fix | undefined;
   /** Set if a fix is only searched for on request. */
   readonly findFix?: (() => Promise<Diagnostic>) | undefined;
@@ -40,7 +40,6 @@ export class SourceEditor {
   );
   readonly body: Child;
   readonly builder: ChainBuilder;
-  readonly goals: GoalsPanel;
   file = '';
 
   /** `options` gives the argument of `ChainBuilder.show`, and `openChain` gets a new text. */
@@ -52,15 +51,7 @@ export class SourceEditor {
   ) {
     const keys = 'Tab indents. To leave the editor, press Escape and then Tab.';
     const help = h('p', { class: 'editor-keys minor' }, keys);
-    this.goals = new GoalsPanel(editor);
-    this.body = [
-      this.#notice,
-      this.#signs,
-      editor.element,
-      help,
-      this.#remarks,
-      this.goals.element,
-    ];
+    this.body = [this.#notice, this.#signs, editor.element, help, this.#remarks];
     this.builder = new ChainBuilder(editor, View, openChain);
     editor.onUpdate = () => {
       this.builder.show(options());
@@ -71,7 +62,7 @@ export class SourceEditor {
   open(file: string, text: string): void {
     this.file = file;
     this.editor.open(file, text);
-    this.goals.show(undefined);
+    this.builder.showGoals(undefined);
   }
 
   /** Moves the cursor to the end of an unfinished chain. Returns false for any other text. */
@@ -115,7 +106,13 @@ export class SourceEditor {
       textButton(`${it.file === this.file ? 'Line' : `${it.file}, line`} ${it.line}`, () =>
         goTo(it),
       ),
-      h('span', {}, it.hint && h('strong', {}, `Hint: ${it.hint}\n`), it.message),
+      h(
+        'span',
+        {},
+        it.hint && h('strong', {}, `Hint: ${it.hint}\n`),
+        it.message,
+        it.code && [' ', h('small', {}, `(${it.code})`)],
+      ),
       it.file === this.file ? this.#fixButton(it) : undefined,
     ]);
     fill(this.#remarks, each('li', items));

@@ -50,6 +50,12 @@ export class BoardView {
     this.#draw();
   }
 
+  /** Changes only the cue, so that the handles stay as they are under the pointer. */
+  showCue(cue: Board['cue']): void {
+    this.#board = this.#board && { ...this.#board, cue };
+    this.#drawCue();
+  }
+
   /** The current board as a figure to download. */
   figure(title: string): Figure {
     return boardFigure(this.#board!, title);
@@ -61,14 +67,20 @@ export class BoardView {
     const focused = nameOf(document.activeElement);
     this.#layout = layoutOf(this.#board, ...sizeOf(element));
     element.innerHTML = boardSvg(this.#board, this.#layout);
-    const { cue } = this.#board;
-    const label = cue ? cueSvg(cue, this.#layout) : '';
-    element.firstElementChild!.insertAdjacentHTML('beforeend', label);
+    this.#drawCue();
     this.onLayout?.(this.#layout);
     if (element.matches('[data-motion=spread]')) this.#delay(this.#layout);
     const buttons = this.#buttons();
     if (focused)
       (buttons.find((it) => nameOf(it) === focused) ?? buttons[0])?.focus({ preventScroll: true });
+  }
+
+  #drawCue(): void {
+    const cue = this.#board?.cue;
+    this.element.querySelector('.cue')?.remove();
+    if (cue && this.#layout) {
+      this.element.firstElementChild!.insertAdjacentHTML('beforeend', cueSvg(cue, this.#layout));
+    }
   }
 
   /** Delays the changes in later rounds, so that the difference appears to spread. */

@@ -35,7 +35,9 @@ test('an edit that breaks a link is rejected, and reverting it is accepted again
   await visit.press('Home', 'ArrowRight', 'ArrowRight', 'Delete', '2');
   await hasStatus(visit, 'Rejected');
   await page.locator('.cm-lintRange-error', { hasText: 'p2' }).waitFor();
-  expect(await visit.text('.remarks')).toMatch(/^Line 6Hint: .*\nlink.view-differs/);
+  expect(await visit.text('.remarks')).toMatch(
+    /^Line 6Hint: .*\np2 can distinguish these two executions\. [^:]*\. \(link.view-differs\)/,
+  );
   await visit.press('Backspace', '1');
   await hasStatus(visit, 'accepted');
   expect(await visit.text('.remarks')).toBe('');
@@ -92,6 +94,23 @@ test('the editor opens at the end of an unfinished chain', async () => {
 
 test('an unfinished chain has its goals, and gets each next line on request', async () => {
   await expectLinesOnRequest(await editFile(SILENT));
+});
+
+test('a phone shows the goals whole, and the board stays still when they change', async () => {
+  const visit = await editFile('sameview/chain 1\nn=4 f=2\n0000\n');
+  const boxOf = (selector: string) => visit.page.locator(selector).boundingBox();
+  expect(await visit.text('.builder .cue')).toBe('next');
+  const board = await boxOf('.board');
+
+  await tapLink(visit, '032', 1);
+  await visit.page.locator('.goals').getByText('on line 4').waitFor();
+  expect(await boxOf('.board')).toEqual(board);
+
+  const goals = visit.page.locator('.goals');
+  expect(await goals.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
+  await goals.scrollIntoViewIfNeeded();
+  const { y, height } = (await boxOf('.goals'))!;
+  expect(y + height).toBeLessThanOrEqual(PHONE.viewport.height + 1);
 });
 
 test('an invalid link without a fix gets the goals of the execution before it', async () => {
@@ -164,6 +183,10 @@ test('a proof is edited as it was written, and checked for the page’s size', a
   await hasStatus(visit, 'Rejected');
   expect(await visit.text('.remarks')).toMatch(/^Line \d+.*proof\./s);
   expect(await visit.page.getByRole('button', { name: 'Explore' }).isDisabled()).toBe(true);
+
+  // There is no diagram, so the text takes the whole width of a desktop's window.
+  await visit.page.setViewportSize({ width: 1200, height: 700 });
+  expect((await visit.page.locator('.source').boundingBox())?.width).toBe(1200);
 });
 
 test('Edit follows the size in the URL, and says when that chain is too long', async () => {
