@@ -1,4 +1,5 @@
 import { LinkTest } from '../../similarity/link/link-test.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import { type ChainCheckOptions, run } from '../check/options.js';
 import type { Unreadable } from '../read/step.js';
@@ -21,8 +22,8 @@ export interface Tally {
 
 interface CountedStatement {
   readonly line: number;
-  /** Its variables and clauses. */
-  readonly scope: string;
+  readonly variables: string;
+  readonly clauses: string;
   /** An empty statement has none to lose. */
   readonly instances: number;
 }
@@ -42,21 +43,20 @@ export async function tallyOf(
 }
 
 /**
- * Whether more signs are false or idle after an edit, or a statement has fewer instances although
- * its variables and clauses are the same.
+ * Whether more signs are false or idle after an edit, or a statement with the same variables has
+ * fewer instances. A corrected clause may exclude some, but not most of them.
  * @param edited the lines after the edit, in which inserted lines are still part of an old one
  */
 export function losesAnything(before: Tally, after: Tally, edited: readonly string[]): boolean {
   const oldLines = edited.flatMap((text, i) => text.split('\n').map(() => i + 1));
-  const instances = new Map<string, number>();
-  for (const statement of after.statements) {
-    const key = `${oldLines[statement.line - 1]}:${statement.scope}`;
-    instances.set(key, Math.max(instances.get(key) ?? 0, statement.instances));
-  }
+  const byLine = groupBy(after.statements, ({ line }) => oldLines[line - 1]);
 
-  const isSkipping = before.statements.some(
-    (old) => (instances.get(`${old.line}:${old.scope}`) ?? Infinity) < old.instances,
-  );
+  const isSkipping = before.statements.some((old) => {
+    const successors = (byLine.get(old.line) ?? []).filter((it) => it.variables === old.variables);
+    const keepsEnough = ({ clauses, instances }: CountedStatement): boolean =>
+      instances >= (clauses === old.clauses ? old.instances : old.instances / 2);
+    return successors.length > 0 && !successors.some(keepsEnough);
+  });
   return isSkipping || after.falseSigns > before.falseSigns || after.idleSigns > before.idleSigns;
 }
 
@@ -80,7 +80,8 @@ function* count({ groups, definitions }: StatementText, budget: FixBudget): Work
     counts.emptyStatements += Number(isEmpty);
     statements.push({
       line: firstLineOf(statement),
-      scope: [...variables.toSorted(), ...clauses.map(({ text }) => text)].join(),
+      variables: variables.toSorted().join(),
+      clauses: clauses.map(({ text }) => text).join(),
       instances: isEmpty ? 0 : states.instances,
     });
   }

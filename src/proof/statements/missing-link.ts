@@ -28,7 +28,7 @@ import { type IndexedName, missingStatement } from './missing-statement.js';
 import { NeighbourIndex } from './neighbours.js';
 import { placeOf } from './read-statements.js';
 import type { StatedGraph } from './stated-graph.js';
-import { whySkipped } from './values.js';
+import { skippedValueIn, whySkipped } from './values.js';
 
 /*
  * Says where a file's links break off. The missing link starts at the farthest execution that they
@@ -109,12 +109,12 @@ export function findBreakOff(
   const [here, there] = similarNames(source, target);
   const lead =
     reached.length > 1 ? `the links lead as far as ${here}` : `no stated link leaves ${here}`;
-  if (to === undefined)
-    return {
-      text:
-        `${lead}, and no statements give ${here} ≈ ${there}, ` +
-        'which takes links (~) with one change each',
-    };
+  if (to === undefined) {
+    const missing = `${lead}, and no statements give ${here} ≈ ${there}`;
+    const hole = file.lists.map((it) => skippedValueIn(it, definitions)).find(Boolean);
+    const advice = 'which you need to write out as links (~) with one change each';
+    return { text: `${missing}, ${advice}${hole ? `. Note that ${hole}` : ''}` };
+  }
   const link = `${here} ~ ${there}`;
   const skipped = file.lists.map((it) => skippedInstance(it, from, to, definitions)).find(Boolean);
   if (skipped) return { text: `${lead}; ${link} ${skipped}` };

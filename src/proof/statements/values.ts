@@ -2,6 +2,7 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import { type IndexValues, modelValues } from '../../model/notation/index-expression.js';
 import { causeOf, instantiate } from '../../model/notation/instantiate.js';
 import { formatPattern } from '../../model/notation/pattern.js';
+import { variablesText } from '../../support/input/diagnostic.js';
 import { constraintsOf, type InstanceList } from './instances.js';
 import { placeOf } from './read-statements.js';
 import type { ChainStatement } from './statement.js';
@@ -40,6 +41,22 @@ export function valuesOf(list: InstanceList, definitions: Definitions): Statemen
   const line = placeOf(statement.terms[0]!).line;
   const lastLine = placeOf(statement.terms.at(-1)!).line;
   return { line, lastLine, instances: rows.length, values, skipped };
+}
+
+/**
+ * Says so if a statement skips a value of its only variable between two that it has. With more
+ * variables such holes are usual, as for a sender and a receiver, which must differ.
+ */
+export function skippedValueIn(list: InstanceList, definitions: Definitions): string | undefined {
+  const { statement, instances } = list;
+  if (statement.variables.length !== 1 || instances.length === 0) return undefined;
+  const { line, values } = valuesOf(list, definitions);
+  const [variable] = statement.variables as readonly [string];
+  const gap = values[variable]!.find((value, i, all) => value + 1 < (all[i + 1] ?? 0));
+  if (gap === undefined) return undefined;
+  const hole = { [variable]: gap + 1 };
+  const reason = whySkipped(statement, hole, definitions);
+  return `line ${line} skips ${variablesText(hole)}, because ${reason}`;
 }
 
 /**

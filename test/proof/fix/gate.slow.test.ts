@@ -106,3 +106,12 @@ test('an edit that completes the proof by saying nothing is not offered', async 
   const draft = [...STATEMENTS, 'α^i ~ β_0^i'].join('\n');
   expect(edited(draft, await reportsOn(draft, '')) ?? '').not.toMatch(/α\^i ~ α_0\^i$/);
 });
+
+test('no edit to a clause hides an error by skipping most of the values', async () => {
+  const text =
+    'n=4 f=1\nC_k := 1^k 0^{n-k}\nC_k ~ C_k p_k@1-p3 ~ C_k p_k@1-p2,p3 ~ C_k p_k@1 ~ ' +
+    'C_{k+1} p_k@1 ~ C_{k+1} p_k@1:p1 ~ C_{k+1} for 0 ≤ k < n';
+  const reports = await reportsOn(text, '');
+  expect(reports[0]!.verdict).toBe('rejected');
+  expect(edited(text, reports)).toBeUndefined();
+});

@@ -63,3 +63,11 @@ test.each([
   const words = await wordsOf('-n 4 -f 1', statements);
   expect(words).toContain(`in a link of its own while p0 is silent, and ${remedy} its messages`);
 });
+
+const FIXED_RECEIVER =
+  'n=4 f=1\nC_k := 1^k 0^{n-k}\n' +
+  'C_k ~ C_k p_k@1-p3 ~ C_k p_k@1 ~ C_{k+1} p_k@1 ~ C_{k+1} p_k@1:p1 ~ C_{k+1}';
+
+test('if the links break off, a value that a statement skips is named', async () => {
+  expect(await wordsOf('', FIXED_RECEIVER)).toContain('line 3 skips k=1, because C_2 p1@1:p1');
+});
