@@ -55,6 +55,7 @@ export class EditGate {
       : this.#baseline(larger, optionsFor(source.options, larger), this.#budget, 0.5);
   }
 
+  /** Whether there is no objection to some edits. */
   async admits(edits: readonly FixEdit[], completeFor: readonly number[] = []): Promise<boolean> {
     return (await this.objectionTo(edits, completeFor)) === undefined;
   }
@@ -198,5 +199,7 @@ export function optionsFor(options: ChainCheckOptions, model: Model): ChainCheck
   const { requirements = {} } = options;
   const rounds = requirements.leavesRoundsOpen && { rounds: wholeBoundRounds(model) };
   const required = requirements.model && { ...requirements.model, n: model.n, ...rounds };
-  return { ...options, processes: model.n, requirements: { ...requirements, model: required } };
+  // The required ends are executions of the other size.
+  const resized = { ...requirements, model: required, from: undefined, to: undefined };
+  return { ...options, processes: model.n, requirements: resized, ends: undefined };
 }

@@ -103,7 +103,7 @@ test('a witness that crashes is not hidden by a numbering that skips its instanc
 });
 
 test('an edit that completes the proof by saying nothing is not offered', async () => {
-  const draft = [...STATEMENTS, 'α^i ~ β_0^i'].join('\n');
+  const draft = [...STATEMENTS, 'α^i ~ α_0^{i+1}'].join('\n');
   expect(edited(draft, await reportsOn(draft, '')) ?? '').not.toMatch(/α\^i ~ α_0\^i$/);
 });
 

@@ -57,6 +57,13 @@ test('one typo in a line with variables leaves the grade open, with the edit', a
   expect(stdout).toMatch(/one edit completes the proof \(line 2: .*β_\{n-1\}\^i/);
 });
 
+test('an edit that adds X ~ X also leaves the grade open, but is not quoted', async () => {
+  const answer = TYPO.replace('~ α_{n-1}^i ~ …', '~ α_{n-1}^{i+1} ~ β_{n-1}^i ~ …');
+  const { totals, stdout } = await gradeAnswer(1, answer);
+  expect(totals).toEqual([null]);
+  expect(stdout).toMatch(/one edit completes the proof(?! \()/);
+});
+
 test('the feedback does not show the edit to the student', async () => {
   const { written, text } = await gradeAnswer(1, TYPO, '--feedback out');
   const feedback = Object.keys(written).map(text).join('\n');
