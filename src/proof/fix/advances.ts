@@ -1,5 +1,4 @@
 import { type FaultyDraft, type FixCandidate, lineNamingPn } from './draft.js';
-import type { EditGate } from './gate.js';
 import { compareScores, type DraftSurvey } from './survey.js';
 
 /** An edit that makes progress, but does not complete the proof. */
@@ -14,7 +13,7 @@ const MAX_FINALISTS = 3;
 /** Ranks some advances, and returns the best ones that pass the gate and state different links. */
 export async function finalistsOf(
   advances: readonly Advance[],
-  gate: EditGate,
+  admits: (candidate: FixCandidate) => Promise<boolean>,
 ): Promise<readonly Advance[]> {
   const ranked = advances
     .map((advance) => ({ advance, score: advance.survey.score }))
@@ -24,7 +23,7 @@ export async function finalistsOf(
   for (const { advance } of ranked) {
     if (finalists.size === MAX_FINALISTS) break;
     const { meaning } = advance.survey;
-    if (!finalists.has(meaning) && (await gate.admits(advance.candidate.edits)))
+    if (!finalists.has(meaning) && (await admits(advance.candidate)))
       finalists.set(meaning, advance);
   }
   return [...finalists.values()];
