@@ -1,5 +1,6 @@
 import type { Answer } from '../../report/answer.js';
 import { verifyAnswer } from '../../report/chain/verify-answer.js';
+import { optionNamed } from '../../support/input/command-aliases.js';
 import { attemptEach, errorVerdict, isInputError } from '../check/inputs/input-errors.js';
 import { listInputs } from '../check/inputs/list-inputs.js';
 import { VERIFY_INPUTS } from '../check/inputs/policy.js';
@@ -46,7 +47,7 @@ export async function verifyProofs(
 /** The hint repeats the user's options, since they state the question. */
 function nothingToVerify({ argv, shell }: Context, options: VerifyOptions): CommandError {
   const commandIndex = argv.findIndex((word) => !word.startsWith('-'));
-  const typed = argv.toSpliced(commandIndex, 1);
+  const typed = argv.toSpliced(commandIndex, 1).map(optionNamed);
   const withFile = commandLine({ argv: ['verify', 'FILE', ...typed], shell });
   const generated = commandLine({ argv: ['check', ...missingSize(options), ...typed], shell });
   return usageError(

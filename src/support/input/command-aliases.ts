@@ -29,3 +29,8 @@ export const OPTION_ALIASES: ReadonlyMap<string, string> = new Map([
   ['-n', '--n'],
   ['-f', '--f'],
 ]);
+
+/** Returns the option that a word is an alias for, or else the word itself. */
+export function optionNamed(word: string): string {
+  return [...OPTION_ALIASES].find(([, alias]) => alias === word)?.[0] ?? word;
+}
