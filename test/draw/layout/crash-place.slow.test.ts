@@ -6,7 +6,7 @@ import { tableFigure } from '../../../src/draw/table/table-figure.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
 import { runToEnd } from '../../../src/support/work.js';
-import { draws, slowLaw } from '../../law.js';
+import { draws, law } from '../../law.js';
 
 /** Executions of two rounds in which one or two processes crash. */
 function executions(n: number): fc.Arbitrary<Execution> {
@@ -41,7 +41,7 @@ const rows = fc.integer({ min: 4, max: 9 }).chain((n) =>
   })),
 );
 
-slowLaw([rows, fc.boolean(), fc.integer({ min: 345, max: 900 })], { numRuns: draws(300) })(
+law([rows, fc.boolean(), fc.integer({ min: 345, max: 900 })], { numRuns: draws(300) })(
   'no arrow runs through a crash, and only among many arrows does one pass behind it',
   (excerpt, drawsAll, width) => {
     const options = { marks: false, messages: drawsAll ? 'all' : undefined } as const;
