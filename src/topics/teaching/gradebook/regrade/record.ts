@@ -9,7 +9,7 @@ import { computedCellOf, formatComputedCell } from './computed-cell.js';
 
 /**
  * What a run has computed for a grade table, which is saved in a hidden file next to that table. It
- * stands in for a missing `Computed` column, and adds what that column has no room for.
+ * replaces a missing `Computed` column, and adds what that column has no room for.
  */
 export interface GradeRecord {
   /** The names of the parts, in the order of each `computed`. */
