@@ -203,7 +203,8 @@ test.each([
 });
 
 test.each([
-  ['', CHAIN.replace(/~.*\n$/, ''), /add (--problem consensus)/],
+  // The open goals would take the place of this remark.
+  ['--hints few', CHAIN.replace(/~.*\n$/, ''), /add (--problem consensus)/],
   [
     '-n 3',
     CHAIN.replace('chain 1', 'chain 3').replace('f=1', 'f=1 uniform=1'),
