@@ -1,5 +1,5 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { usageError } from '../../commands/framework/command-error.js';
+import { CommandError, usageError } from '../../commands/framework/command-error.js';
 import { quotedFor } from '../../commands/framework/declare/examples.js';
 import type { Context } from '../../commands/framework/host/context.js';
 import type { CommandHost } from '../../commands/framework/host/host.js';
@@ -49,10 +49,13 @@ async function parseAndRun(
   const parsed = await parseCommandLine(argv, usage, hostCommands);
 
   switch (parsed.kind) {
-    case 'action':
-      return runAction(context, parsed.action).catch((error) =>
+    case 'action': {
+      const answers = await runAction(context, parsed.action).catch((error) =>
         throwExplained(error, parsed.culprit, usage),
       );
+      await assertMeantAsInput(answers.main.answer, parsed.culprit, usage);
+      return answers;
+    }
     case 'error':
       return throwExplained(parsed.error, parsed.culprit, usage);
     case 'help': {
@@ -74,6 +77,22 @@ async function throwExplained(
 ): Promise<never> {
   const { explainFailure } = await import('./usage/usage.js');
   throw await explainFailure(error, culprit, usage);
+}
+
+/** @throws CommandError if an input that has failed was meant as an option, as `n=4` is */
+async function assertMeantAsInput(
+  { inputError }: Answer,
+  culprit: CommandUnknownOpts,
+  usage: UsageContext,
+): Promise<void> {
+  if (inputError === undefined) {
+    return;
+  }
+  const { explainFailure } = await import('./usage/usage.js');
+  const guess = await explainFailure(inputError, culprit, usage);
+  if (guess !== inputError && guess instanceof CommandError && guess.diagnostic.code === 'usage') {
+    throw guess;
+  }
 }
 
 /** Wraps an answer that comes from the program itself, and not from one of its commands. */

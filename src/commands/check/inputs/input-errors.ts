@@ -86,6 +86,7 @@ export function withErrors<Verdicts extends Answer>(
   return {
     ...verdicts,
     outcome: failure.outcome,
+    inputError: first.error,
     data: { ...failure.data, files, verified: false },
     findings: [...failures.flatMap(({ findings = [] }) => findings), ...(verdicts.findings ?? [])],
     error: (screen) => failures.map(({ text }) => text?.(screen)).join(''),

@@ -180,6 +180,11 @@ test('a missing file decides the exit code of check, and hides no verdict', asyn
   });
 });
 
+test('a model that is given as arguments is not taken for missing files', async () => {
+  const { exit, stdout, stderr } = await sameview(['check', write('a.chain', PROOF), 'n=3', 'f=1']);
+  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringContaining('-n 3 -f 1"?')]);
+});
+
 test('an error that is not about any one file is reported once', async () => {
   const paths = [write('a.chain', PROOF), write('b.chain', PROOF)];
   write('notes.txt', 'to do');
