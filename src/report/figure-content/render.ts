@@ -7,7 +7,7 @@ import { titled } from '../../draw/layout/title.js';
 import { beamer } from '../../draw/render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
 import { type TextOptions, textTitle } from '../../draw/render/text.js';
-import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
+import { type Drawable, type FigureKind, kindOf, type RenderStyle } from './drawable.js';
 import type { PictureFormat } from './formats.js';
 import { type HidingOptions, isForCopier } from './hidden-parts.js';
 import { type ScalingOptions, scaledSvg, scaledTikz } from './scaled-figure.js';
@@ -79,7 +79,8 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
   const { format, legend } = rendering;
   const kind = kindOf(frame.body);
   const style = { ascii: format === 'ascii', legend: legend !== false, legendWords: legend };
-  const layOut = (width?: number) => inked(layOutFrame(frame, { ...style, width }), rendering);
+  const layOut = (width?: number) =>
+    inked(layOutFrame(frame, { ...style, width }), kind, rendering);
 
   switch (format) {
     case 'text':
@@ -138,7 +139,7 @@ function renderSlides(
 ): string {
   const bare = (room: Room) => kindOf(body).slides(body, room, style);
   const slides = caption ? (room: Room) => captionedSlides(bare, caption, room) : bare;
-  const layOut = (room: Room) => slides(room).map((slide) => inked(slide, rendering));
+  const layOut = (room: Room) => slides(room).map((slide) => inked(slide, kindOf(body), rendering));
   return beamer(title, layOut, { ...rendering, width: slideWidth(rendering) });
 }
 
@@ -151,8 +152,10 @@ function slideWidth({ width }: Rendering): number | string | undefined {
 }
 
 /** Gives an exercise black lines, whatever its kind of figure. */
-function inked(figure: Figure, rendering: Rendering): Figure {
-  return isForCopier(rendering, rendering.theme) ? forCopier(figure) : figure;
+function inked(figure: Figure, { options }: FigureKind, rendering: Rendering): Figure {
+  // The user is told if `--blank` has no effect on a kind of figure, so it must have none.
+  const hiding = options.includes('--blank') ? rendering : { ...rendering, blank: undefined };
+  return isForCopier(hiding, rendering.theme) ? forCopier(figure) : figure;
 }
 
 function layOutFrame({ body, title, caption }: Frame, style: RenderStyle): Figure {
