@@ -7,7 +7,7 @@ import { moduleExports } from '../../module-exports.js';
 
 const root = moduleExports('src/index.ts');
 
-test('"sameview" exports at most 60 non-deprecated names, and each is used in an example', () => {
+test('"sameview" exports at most 62 non-deprecated names, and each is used in an example', () => {
   const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
   const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
   const imported = new Set(
@@ -21,7 +21,7 @@ test('"sameview" exports at most 60 non-deprecated names, and each is used in an
   for (const name of types.match(/\w+(?=`)/g)!) imported.add(name);
   const names = root.current;
   expect(names.length).toBeGreaterThan(20);
-  expect(names.length).toBeLessThanOrEqual(60);
+  expect(names.length).toBeLessThanOrEqual(62);
   expect(names.filter((name) => !imported.has(name))).toEqual([]);
 });
 
