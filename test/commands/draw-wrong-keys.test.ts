@@ -32,6 +32,7 @@ law([anyWrongChain, anyBlanks, anyMarks, anyFormat], { numRuns: draws(160) })(
   'a key does not carry a decision past an invalid link',
   async (chain, blanks, marks, format) => {
     const key = await drawn(chain, `${blanks}${marks} --solution --format ${format}`);
+    expect(key).toMatch(/link|witness|input/);
     expect(key).not.toMatch(/by the links|Beyond this task|contradicts validity/);
   },
 );

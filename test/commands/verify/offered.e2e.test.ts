@@ -18,9 +18,7 @@ test('the hint for an unfinished chain names verify, as a command or a function'
   expect(stderr).toContain('use "sameview verify" to make this an error');
 
   const { warnings } = await check(UNFINISHED);
-  expect(warnings.map(({ hint }) => hint)).toEqual([
-    "call verify to make this an error, or add claim: 'similar' if it is intended",
-  ]);
+  expect(warnings.map(({ hint }) => hint)).toEqual(['call verify to make this an error']);
 });
 
 test('an option that only check has is said to belong to check', async () => {

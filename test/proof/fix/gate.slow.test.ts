@@ -104,7 +104,9 @@ test('a witness that crashes is not hidden by a numbering that skips its instanc
 
 test('an edit that completes the proof by saying nothing is not offered', async () => {
   const draft = [...STATEMENTS, 'α^i ~ α_0^{i+1}'].join('\n');
-  expect(edited(draft, await reportsOn(draft, '')) ?? '').not.toMatch(/α\^i ~ α_0\^i$/);
+  const reports = await reportsOn(draft, '');
+  expect(reports[0]!.verdict).toBe('rejected');
+  expect(edited(draft, reports) ?? '').not.toMatch(/α\^i ~ α_0\^i$/);
 });
 
 test('no edit to a clause hides an error by skipping most of the values', async () => {
