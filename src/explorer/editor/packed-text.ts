@@ -1,4 +1,5 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { toBase85 } from './base85.js';
 
 /** Compresses text into a URL-safe string. */
 export function packText(text: string): string {
@@ -16,4 +17,9 @@ export function unpackText(packed: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Compresses a script for an element of a page, which allows more characters than a URL. */
+export function packScript(script: string): string {
+  return toBase85(deflateSync(strToU8(script), { level: 9 }));
 }

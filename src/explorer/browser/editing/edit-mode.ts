@@ -1,4 +1,5 @@
 import { once } from '../../../support/collections/lazy.js';
+import { fromBase85 } from '../../editor/base85.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { h } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
@@ -13,8 +14,7 @@ declare const SameviewEditPage: typeof EditPage;
 
 /** Runs the editor's script, and only once, because it keeps the documents. */
 const load = once(async () => {
-  const packed = embeddedText('editor').split(' ')[1]!.replaceAll('-', '+').replaceAll('_', '/');
-  const bytes = new Blob([Uint8Array.from(atob(packed), (it) => it.charCodeAt(0))]).stream();
+  const bytes = new Blob([fromBase85(embeddedText('editor').split(' ')[1]!)]).stream();
   const script = new Response(bytes.pipeThrough(new DecompressionStream('deflate-raw')));
   document.head.append(h('script', {}, await script.text()));
 });
