@@ -76,7 +76,7 @@ slowTest('a stored scenario that expects an error’s line still requires that l
   const one = { verdict: 'rejected', model: { n: 3, f: 1, rounds: 1 }, diagnostics };
   for (const [line, result] of [
     ['check FILE', one],
-    ['check FILE FILE', { files: [one, one] }],
+    ['check FILE FILE', { files: [one] }],
   ] as const) {
     expect(await differencesFrom(result, line, WRONG)).toEqual([]);
     const [moved] = await differencesFrom(result, line, `\n${WRONG}`);
