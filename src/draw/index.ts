@@ -20,7 +20,6 @@ export type {
   TextItem,
   TextRole,
 } from './layout/figure.js';
-export type { Column, Spot } from './layout/grid.js';
 export {
   layOutPicture,
   /** @deprecated Now called layOutPicture. */ layOutPicture as sheet,
@@ -41,6 +40,7 @@ export type {
   Row,
   ViolationLegend,
 } from './model/diagram.js';
+export type { Column, Spot } from './model/grid.js';
 export type { ChainOutline } from './model/outline.js';
 export type { DrawnLink, DrawnRelation, DrawnStep, PictureCell } from './model/picture.js';
 export {

@@ -16,7 +16,7 @@ slowLaw([shape, room], { numRuns: draws(100) })(
   'no text of a diagram is smaller than 11 pixels',
   (size, space) => {
     const { scale, metrics } = arrange(drawn(...size), space);
-    expect(scale * Math.min(metrics.font, metrics.small)).toBeGreaterThanOrEqual(11);
+    expect(scale * Math.min(metrics.font, metrics.labelFont)).toBeGreaterThanOrEqual(11);
   },
 );
 

@@ -1,5 +1,5 @@
-import type { Spot } from '../../draw/layout/grid.js';
 import type { Diagram } from '../../draw/model/diagram.js';
+import type { Spot } from '../../draw/model/grid.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
 import type { Prefix } from '../../model/events/causal.js';
 import type { Event, Run } from '../../model/events/run.js';

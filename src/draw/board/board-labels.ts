@@ -82,7 +82,7 @@ function labelOf(geometry: Geometry, message: MessageHandle, text: string): Labe
   const spots = spotsOf(message);
   const [from, to] = [geometry.point(spots.from), geometry.point(spots.to)];
   const arrow = text ? { from, to } : { from: along(from, to, 1 - STOP_ZONE), to: from };
-  const width = Math.max(HEIGHT, measure(text, geometry.metrics.small) + 9);
+  const width = Math.max(HEIGHT, measure(text, geometry.metrics.labelFont) + 9);
   return { arrow, width: width + GAP, height: HEIGHT + GAP, frame: 'value' };
 }
 

@@ -1,8 +1,8 @@
 import type { MessageSlot } from '../../model/failures/delivery.js';
 import type { Comparison } from '../../similarity/link/comparison.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
-import type { Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
+import type { Spot } from '../model/grid.js';
 
 /**
  * The interactive space-time diagram of one execution, as the lesson and the explorer show it. It

@@ -145,6 +145,10 @@ function caption(kind: string, [x, y]: StripPoint, words: string): string {
   return tag('text', { class: kind, x, y: y + 5 }, escapeXml(words));
 }
 
-function disc([x, y]: StripPoint, value: string, pill: number, palette: Palette): string {
-  return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }), 1, palette);
+function disc([x, y]: StripPoint, value: string, discRadius: number, palette: Palette): string {
+  return elements(
+    discItems({ x, y }, value, { discRadius, labelFont: 1.3 * discRadius }),
+    1,
+    palette,
+  );
 }

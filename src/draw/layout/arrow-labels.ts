@@ -2,12 +2,12 @@ import { isFault, OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { groupBy } from '../../support/collections/groups.js';
 import type { Arrow, Diagram, Row } from '../model/diagram.js';
 import { measure } from '../model/label.js';
+import { isBoxed } from './axes/axis-of.js';
 import { isCrossed, type Segment } from './crossing.js';
 import type { CentredBox, Item, Role } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, text } from './items.js';
 import { numberPlaces } from './rollback-marks.js';
-import { isBoxed } from './step-box.js';
 
 /** An arrow's label: its name, or its letter at an end that continues in another panel. */
 interface LabelContent extends Label {
@@ -29,26 +29,32 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     (it) => (repeats?.has(it) ? undefined : it.label) ?? omissionSymbol(it, rows),
   );
   if (arrows.every(({ cut }, i) => contents[i] === undefined && cut === undefined)) return [];
-  const { small, dot, cross } = geometry.metrics;
-  const height = 1.1 * small;
+  const { labelFont, dot, cross } = geometry.metrics;
+  const height = 1.1 * labelFont;
   const segments = arrows.map((arrow) => {
     return { from: geometry.point(arrow.from), to: geometry.tip(arrow) };
   });
   const letters = arrows.flatMap(
     ({ letter: content = '', cut, hidden }, i): readonly LabelContent[] => {
       if (cut === undefined) return [];
-      const width = Math.max(height, measure(content, small) + small / 2);
+      const width = Math.max(height, measure(content, labelFont) + labelFont / 2);
       return [{ arrow: segments[i]!, content, hidden, near: cut, width, height }];
     },
   );
   const names = arrows.flatMap((it, i): readonly LabelContent[] => {
     const [content, { cut, hidden, from, tampered }] = [contents[i], it];
     if (content === undefined || cut === 'from') return [];
-    const name = { arrow: segments[i]!, content, hidden, width: measure(content, small), height };
+    const name = {
+      arrow: segments[i]!,
+      content,
+      hidden,
+      width: measure(content, labelFont),
+      height,
+    };
     const isFramed = rows[from.row]?.isByzantine || (violation !== undefined && isOnPath(it));
     if (it.label !== undefined && !isFramed) return [name];
     const frame = tampered ? 'change' : 'value';
-    return [{ ...name, frame, width: name.width + 0.7 * small, height: 1.3 * small }];
+    return [{ ...name, frame, width: name.width + 0.7 * labelFont, height: 1.3 * labelFont }];
   });
   const lines = rows.map((_, row) => geometry.y(row));
   const decisions = marks.filter((it) => it.kind === 'decide' && !isBoxed(geometry.diagram, it));
@@ -76,8 +82,8 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   );
   const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: segments, marked });
   return [
-    ...letters.flatMap((it, i) => labelItems(it, letterPlaces[i]!, small)),
-    ...names.flatMap((it, i) => labelItems(it, namePlaces[i]!, small)),
+    ...letters.flatMap((it, i) => labelItems(it, letterPlaces[i]!, labelFont)),
+    ...names.flatMap((it, i) => labelItems(it, namePlaces[i]!, labelFont)),
   ];
 }
 

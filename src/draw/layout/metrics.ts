@@ -7,12 +7,12 @@ export interface Metrics {
   readonly isRoomy: boolean;
   readonly font: number;
   /** The font size for values, rounds and labels. 9.4 is just over 7 points. */
-  readonly small: number;
+  readonly labelFont: number;
   /** The normal row height, and the row height when there are many rows. */
   readonly row: number;
   readonly crowdedRow: number;
   /** The radius of the disc around an input or a decision. */
-  readonly pill: number;
+  readonly discRadius: number;
   /** The minimum width of the disc around an input, if it is not a circle. */
   readonly valueMin?: number;
   /** The height of the header with the round numbers, or 0 for none. */
@@ -31,7 +31,7 @@ export interface Metrics {
   readonly dot: number;
   readonly cross: number;
   /** The factor by which rows grow if some message is in transit for many columns. */
-  readonly flat: number;
+  readonly rowGrowth: number;
   /** Whether to draw the frame of a cell, outside a table. */
   readonly hasFrame?: boolean;
   /** The space to the right of the lines. */
@@ -40,14 +40,17 @@ export interface Metrics {
   readonly names: 'process' | 'bold';
 }
 
+/** The `rowGrowth` of rows that have been stretched to fill a room, and must keep their height. */
+export const FIXED_HEIGHT = 1;
+
 export const METRICS: Readonly<Record<Size, Metrics>> = {
   full: {
     isRoomy: true,
     font: 15,
-    small: 12,
+    labelFont: 12,
     row: 40,
     crowdedRow: 32,
-    pill: 10,
+    discRadius: 10,
     header: 22,
     edge: 8,
     pad: 14,
@@ -58,17 +61,17 @@ export const METRICS: Readonly<Record<Size, Metrics>> = {
     gap: 44,
     dot: 3,
     cross: 5,
-    flat: 2,
+    rowGrowth: 2,
     tail: 0,
     names: 'process',
   },
   compact: {
     isRoomy: false,
     font: 10.5,
-    small: 9.4,
+    labelFont: 9.4,
     row: 19,
     crowdedRow: 16,
-    pill: 6.5,
+    discRadius: 6.5,
     header: 14,
     edge: 4,
     pad: 7,
@@ -79,7 +82,7 @@ export const METRICS: Readonly<Record<Size, Metrics>> = {
     gap: 24,
     dot: 1.7,
     cross: 3.2,
-    flat: 2,
+    rowGrowth: 2,
     tail: 0,
     names: 'process',
   },

@@ -1,6 +1,7 @@
 import { groupBy } from '../../support/collections/groups.js';
 import type { Arrow, Diagram, LinePlace, Row } from '../model/diagram.js';
-import type { Spot } from './grid.js';
+import type { Spot } from '../model/grid.js';
+import { axisOf } from './axes/axis-of.js';
 
 /* Splits a diagram that is too wide into panels: ranges of columns drawn below each other. */
 
@@ -156,23 +157,18 @@ function sliceArrow(
 function crossings(
   arrows: readonly Arrow[],
   column: number,
-  { isTimed }: Diagram,
+  diagram: Diagram,
 ): ReadonlyMap<Arrow, number> {
+  const { cutSegment } = axisOf(diagram);
   const crossing = arrows
     .filter(({ from, to }) => from.column < column && to.column >= column)
-    .map((arrow) => ({ arrow, row: rowAt(isTimed ? lastSegment(arrow) : arrow, column - 0.5) }))
+    .map((arrow) => ({ arrow, row: rowAt(cutSegment(arrow), column - 0.5) }))
     .sort((a, b) => a.row - b.row);
   return new Map(
     [...groupBy(crossing, ({ row }) => Math.floor(row))].flatMap(([line, between]) =>
       between.map(({ arrow }, i) => [arrow, line + (i + 1) / (between.length + 1)] as const),
     ),
   );
-}
-
-/** In a timed diagram, a message in transit is always next to its receiver's row. */
-function lastSegment(arrow: Arrow): Arrow {
-  const { from, to } = arrow;
-  return { ...arrow, from: { ...from, row: to.row - Math.sign(to.row - from.row) } };
 }
 
 /** The fractional row at which a message crosses a column. */

@@ -10,7 +10,7 @@ import { arrow } from './symbols.js';
 export function recoveryLine(geometry: Geometry): readonly Item[] {
   const { rowHeight, start, end, diagram, metrics } = geometry;
   const { cut = [] } = diagram;
-  const half = Math.min(0.3 * rowHeight, 2 * metrics.small);
+  const half = Math.min(0.3 * rowHeight, 2 * metrics.labelFont);
   const xs = cut.map((spot) =>
     spot === 'before' ? start : spot === 'after' ? end : geometry.endOf(spot.column),
   );
@@ -40,7 +40,7 @@ export function rollbackArrows(geometry: Geometry): readonly Item[] {
       line(tail, first, 'process'),
       line(first, second, 'process'),
       arrow(second, head, 'plain', 'process'),
-      ...stepNumber(numberPlace(geometry, it).at, `${it.step}`, geometry.metrics.small),
+      ...stepNumber(numberPlace(geometry, it).at, `${it.step}`, geometry.metrics.labelFont),
     ];
   });
 }
@@ -54,7 +54,7 @@ export function numberPlaces(geometry: Geometry): readonly CentredBox[] {
 function numberPlace(geometry: Geometry, rollback: RollbackArrow): CentredBox {
   const [, first, second] = arcOf(geometry, rollback);
   const places = [0.5, 0.35, 0.65, 0.2, 0.8].map((fraction) =>
-    badge(along(first, second, fraction), `${rollback.step}`, geometry.metrics.small),
+    badge(along(first, second, fraction), `${rollback.step}`, geometry.metrics.labelFont),
   );
   return places.find((it) => geometry.isClear(it)) ?? places[0]!;
 }
@@ -65,18 +65,18 @@ function arcOf(
   { row, from, to }: RollbackArrow,
 ): readonly [Point, Point, Point, Point] {
   const { start, end, metrics, diagram } = geometry;
-  const { pill } = metrics;
+  const { discRadius } = metrics;
   const { crash } = diagram.rows[row]!;
   const xOf = (place: LinePlace): number => {
-    if (typeof place === 'string') return place === 'before' ? start + 0.3 * pill : end;
+    if (typeof place === 'string') return place === 'before' ? start + 0.3 * discRadius : end;
     const isCrash = place === from && typeof crash === 'object' && crash.column === place.column;
     return isCrash ? geometry.crash(place).x : geometry.x(place);
   };
   const [left, right] = [xOf(to), xOf(from)];
   const side = row === 0 ? -1 : 1;
-  const near = 0.9 * pill + (row === 0 ? geometry.namesAbove : 0);
-  const [y, rise] = [geometry.y(row) + side * near, side * 1.2 * pill];
-  const slant = Math.min(1.2 * pill, (right - left) / 3);
+  const near = 0.9 * discRadius + (row === 0 ? geometry.namesAbove : 0);
+  const [y, rise] = [geometry.y(row) + side * near, side * 1.2 * discRadius];
+  const slant = Math.min(1.2 * discRadius, (right - left) / 3);
   const tail: Point = { x: right - 0.3 * slant, y };
   const head: Point = { x: left + 0.2 * slant, y };
   return [tail, moved(tail, -slant, rise), moved(head, slant, rise), head];

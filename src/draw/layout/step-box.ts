@@ -1,4 +1,4 @@
-import type { Diagram, Mark } from '../model/diagram.js';
+import type { Mark } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import { splitLabel } from '../model/label-parts.js';
 import type { CentredBox, Item } from './figure.js';
@@ -11,45 +11,35 @@ import { moved } from './plane.js';
  * process's line.
  */
 
-export function isBoxed({ isTimed }: Diagram, mark: Mark): boolean {
-  return isTimed === true && mark.text !== undefined;
-}
-
 const LEADING = 1.2;
 
 export function boxSize(
   { text = '' }: Mark,
-  { small }: Metrics,
+  { labelFont }: Metrics,
 ): { width: number; height: number } {
   const lines = boxLines(text);
   // `measure` is generous for lower-case words, so it includes the padding.
-  const width = Math.max(...lines.map((line) => measure(line, small)));
-  return { width, height: (LEADING * lines.length + 0.5) * small };
-}
-
-/** The height of a diagram's highest box, or 0 if it has none. */
-export function maxBoxHeight(diagram: Diagram, metrics: Metrics): number {
-  const boxes = diagram.marks.filter((mark) => isBoxed(diagram, mark));
-  return Math.max(0, ...boxes.map((mark) => boxSize(mark, metrics).height));
+  const width = Math.max(...lines.map((line) => measure(line, labelFont)));
+  return { width, height: (LEADING * lines.length + 0.5) * labelFont };
 }
 
 export function stepBox(
   mark: Mark,
   { at, width, height }: CentredBox,
-  small: number,
+  labelFont: number,
 ): readonly Item[] {
   const lines = boxLines(mark.text ?? '');
   const words = lines.map((line, i) =>
     text(
-      moved(at, 0, (i - (lines.length - 1) / 2) * LEADING * small),
+      moved(at, 0, (i - (lines.length - 1) / 2) * LEADING * labelFont),
       'middle',
       line,
-      small,
+      labelFont,
       'label',
     ),
   );
   const role = mark.kind === 'decide' ? 'chosen' : 'link';
-  return [box(at, width, height, small / 3, role, mark.emphasis), ...words];
+  return [box(at, width, height, labelFont / 3, role, mark.emphasis), ...words];
 }
 
 /** A box with more characters than this per line gets more than two lines. */

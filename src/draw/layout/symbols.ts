@@ -50,22 +50,22 @@ const FILLS = ['value', 'one', 'two', 'tint1', 'tint3', 'tint4', 'tint0', 'tint2
 
 /**
  * An input or a decision in a circle: hollow for 0, solid for 1, and shaded for 2 to 7. An empty
- * value is a blank to be filled in. `pill` is the radius, and `small` the minimum font size. A
+ * value is a blank to be filled in. `labelFont` is the minimum font size. A
  * larger `width` stretches the circle for a long value.
  */
 export function disc(
   at: Point,
   value: string | DiscContent,
-  { pill, small }: Pick<Metrics, 'pill' | 'small'>,
+  { discRadius, labelFont }: Pick<Metrics, 'discRadius' | 'labelFont'>,
   emphasis?: Emphasis,
-  width = 2 * pill,
+  width = 2 * discRadius,
 ): Item[] {
   const { label, digit } = typeof value === 'string' ? { label: value, digit: value } : value;
   const fill = FILLS.find((_, i) => `${i}` === digit) ?? 'value';
   // A tint has no outline of its own.
   const roles: readonly Role[] = fill.startsWith('tint') ? [fill, 'blank'] : [fill];
-  const frame = roles.map((role) => box(at, width, 2 * pill, pill, role, emphasis));
-  const size = Math.max(small, 1.15 * pill);
+  const frame = roles.map((role) => box(at, width, 2 * discRadius, discRadius, role, emphasis));
+  const size = Math.max(labelFont, 1.15 * discRadius);
   return label === ''
     ? frame
     : [...frame, text(at, 'middle', label, size, fill === 'one' ? 'inverse' : 'value')];

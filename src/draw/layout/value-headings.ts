@@ -9,7 +9,7 @@ export function valueHeadings(geometry: Geometry): readonly Item[] {
   // An interactive board puts its decisions in the right margin (`tail`), under its own headings.
   if (!hasValueHeadings(diagram) || !isHeaded || metrics.tail > 0) return [];
   const above = ({ x }: Point, words: string): Item =>
-    text({ x, y: 0.85 * metrics.small }, 'middle', words, metrics.small, 'round');
+    text({ x, y: 0.85 * metrics.labelFont }, 'middle', words, metrics.labelFont, 'round');
   const last = diagram.marks.find(
     ({ kind, at }) =>
       kind === 'decide' && at.side === 'end' && at.column === diagram.columns.length - 1,

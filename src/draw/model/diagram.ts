@@ -5,9 +5,9 @@ import type { Event, Message, Run } from '../../model/events/run.js';
 import { OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
-import { type Column, type Grid, grid, type Spot } from '../layout/grid.js';
 import type { Changes } from './changes.js';
 import type { ShownOmissions } from './describe.js';
+import { type Column, type Grid, grid, type Spot } from './grid.js';
 
 /**
  * `lit` is what the highlighted process has seen, or what a rollback keeps, and `muted` is the

@@ -2,7 +2,6 @@ import type { Model } from '../../kernel/model/model.js';
 import type { CausalPast } from '../../model/causal-past.js';
 import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../../similarity/link/link-marks.js';
-import type { Column, Spot } from '../layout/grid.js';
 import {
   type Arrow,
   type Diagram,
@@ -11,6 +10,7 @@ import {
   type Mark,
   type Row,
 } from './diagram.js';
+import type { Column, Spot } from './grid.js';
 import type { Viewport } from './viewport.js';
 
 /**

@@ -1,7 +1,9 @@
 import stringWidth from 'fast-string-width';
-import type { Spot } from '../layout/grid.js';
-import { boxLines, isBoxed } from '../layout/step-box.js';
+import { axisOf, isBoxed } from '../layout/axes/axis-of.js';
+import { boxLines } from '../layout/step-box.js';
+import { axisKindOf } from '../model/axis-kind.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
+import type { Spot } from '../model/grid.js';
 
 /**
  * The columns of a text diagram, in characters from the start of the process lines. A vertical lane
@@ -15,6 +17,23 @@ export interface Lanes {
   readonly edges: readonly number[];
   /** Where the diagram may be split into panels. */
   readonly breaks: readonly number[];
+  /** The messages in the order in which they get their tracks. */
+  readonly arrows: readonly Arrow[];
+  /** Whether a message ends in a lane of its own. Otherwise it stays in its sender's lane. */
+  readonly isRouted: (arrow: Arrow) => boolean;
+}
+
+/** Returns the lanes for a diagram's time axis. */
+export function lanesOf(diagram: Diagram, step: number, toGlyphs: (text: string) => string): Lanes {
+  switch (axisKindOf(diagram)) {
+    case 'rounds':
+    case 'cell':
+      return roundLanes(diagram, step, toGlyphs);
+    case 'causal':
+      return eventLanes(diagram, step);
+    case 'timed':
+      return timedLanes(diagram, toGlyphs);
+  }
 }
 
 /** The width of a gap, and the minimum width of a round. */
@@ -24,11 +43,7 @@ const [GAP, MIN_ROUND_WIDTH] = [7, 8];
  * Lanes for a diagram with rounds. `step` is the distance between adjacent lanes, which grows to
  * fit the sender's labels as `toGlyphs` prints them.
  */
-export function roundLanes(
-  diagram: Diagram,
-  step: number,
-  toGlyphs: (text: string) => string,
-): Lanes {
+function roundLanes(diagram: Diagram, step: number, toGlyphs: (text: string) => string): Lanes {
   const widths = senderLabelWidths(diagram, toGlyphs);
   // Decisions before round 1 get a place of their own, to the left of it.
   const initial = diagram.marks.filter(isInitialDecision);
@@ -57,6 +72,8 @@ export function roundLanes(
         : (lanes.get(`${row} ${column}`) ?? edges[column]! + 2),
     edges,
     breaks,
+    arrows: diagram.arrows,
+    isRouted: () => false,
   };
 }
 
@@ -99,7 +116,7 @@ function sendersIn({ arrows, marks }: Diagram, column: number): readonly number[
  * Lanes for a diagram without rounds, one after the other. A message stays in one lane if nothing
  * comes between its ends.
  */
-export function eventLanes(diagram: Diagram, step: number): Lanes {
+function eventLanes(diagram: Diagram, step: number): Lanes {
   const x = new Map<string, number>();
   const widths = labelWidths(diagram);
   // A rollback to an initial state needs room for its number.
@@ -114,6 +131,8 @@ export function eventLanes(diagram: Diagram, step: number): Lanes {
     x: (spot) => x.get(key(spot)) ?? 0,
     edges: [0, starts.at(-1)!],
     breaks: [0, ...starts.slice(1).map((start) => start - 1)],
+    arrows: diagram.arrows,
+    isRouted: ({ to, fate }) => to.side === 'middle' && fate === 'received',
   };
 }
 
@@ -135,7 +154,13 @@ export function timedLanes(diagram: Diagram, toGlyphs: (text: string) => string)
     }
     x.push(last);
   }
-  return { x: ({ column }) => x[column]!, edges: [0, last + 1], breaks };
+  return {
+    x: ({ column }) => x[column]!,
+    edges: [0, last + 1],
+    breaks,
+    arrows: diagram.arrows.toSorted((a, b) => a.from.column - b.from.column),
+    isRouted: ({ to, fate }) => to.side === 'middle' && fate !== 'unseen',
+  };
 }
 
 /** A box as text: its first half on the process's line, and its second half below. */
@@ -245,14 +270,12 @@ export class Tracks {
   readonly #below: number;
 
   constructor(diagram: Diagram, lanes: Lanes) {
-    const { rows, isTimed, rollbacks } = diagram;
-    const arrows = isTimed
-      ? diagram.arrows.toSorted((a, b) => a.from.column - b.from.column)
-      : diagram.arrows;
-    this.#below = isTimed || rollbacks?.length ? 1 : 0;
+    const { rows, rollbacks } = diagram;
+    const { arrows, isRouted } = lanes;
+    this.#below = axisOf(diagram).hasBoxes || rollbacks?.length ? 1 : 0;
     this.#ends = rows.map(() => []);
     for (const arrow of arrows) {
-      if (!isRouted(diagram, arrow)) continue;
+      if (!isRouted(arrow)) continue;
       const [from, to] = [lanes.x(arrow.from), lanes.x(arrow.to)];
       if (from !== to) this.#trackOf.set(arrow.message, this.#take(gapOf(arrow), from, to));
     }
@@ -284,14 +307,6 @@ export class Tracks {
     ends[track] = to;
     return track;
   }
-}
-
-/**
- * Whether a message ends in a lane of its own. Otherwise it stays in the lane of its sender. That
- * is always the case in a round, because only events without rounds have the side `middle`.
- */
-export function isRouted({ isTimed }: Diagram, { to, fate }: Arrow): boolean {
-  return to.side === 'middle' && (fate === 'received' || (isTimed === true && fate === 'lost'));
 }
 
 /** The row above the gap in which a message changes lanes. */

@@ -1,9 +1,10 @@
 import { isFault } from '../../model/failures/omissions.js';
-import type { Column } from '../layout/grid.js';
+import { isBoxed } from '../layout/axes/axis-of.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
+import type { Column } from '../model/grid.js';
 import { plainLabel } from '../model/label-parts.js';
 import { MARK_NAMES } from '../model/mark-names.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
@@ -141,9 +142,10 @@ const VERBS = {
   checkpoint: 'checkpoint',
 };
 
-function markText(mark: Mark, { violation, isTimed }: Diagram): string {
+function markText(mark: Mark, diagram: Diagram): string {
+  const { violation } = diagram;
   const { kind, text, changed, isWrong } = mark;
-  if (isTimed && text !== undefined) return escapeMermaid(text);
+  if (isBoxed(diagram, mark)) return escapeMermaid(text ?? '');
   const value = text === undefined ? '' : ` ${escapeMermaid(text)}`;
   if (isWrong && violation) return `${VERBS[kind]}${value} (${escapeMermaid(violation.decisions)})`;
   return `${VERBS[kind]}${value}${changed ? ` (${markedWord('changed', violation)})` : ''}`;

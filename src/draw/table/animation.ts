@@ -58,8 +58,8 @@ const STYLE = {
   spacing: { ...USUAL, row: 28, extraRow: 0 },
   fill: { cells: 2, width: 640 },
 };
-/** The radius (`pill`) and font size (`small`) of the decisions in the row below the diagrams. */
-const DISC = { pill: 9, small: 11 };
+/** The radius and font size of the decisions in the row below the diagrams. */
+const DISC = { discRadius: 9, labelFont: 11 };
 
 /** Lays out each scene above its caption, the decisions along the chain, and the legend. */
 export function layOutAnimation(animation: ChainAnimation, hasLegend = true): AnimatedFigure {
@@ -107,9 +107,12 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
 /** One dot per execution, which turns into its decision once the argument reaches it. */
 function trackOf({ scenes, decisions }: ChainAnimation, width: number, top: number) {
   const values = decisions.flatMap((it) => (it ? [it.value, it.required ?? ''] : []));
-  const wide = Math.max(2 * DISC.pill, ...values.map((it) => measure(it, DISC.small) + DISC.pill));
+  const wide = Math.max(
+    2 * DISC.discRadius,
+    ...values.map((it) => measure(it, DISC.labelFont) + DISC.discRadius),
+  );
   const label = decisions.some(Boolean) ? 'decision' : 'execution';
-  const [indent, high] = [measure(label, DISC.small) + GAP, 3.4 * DISC.pill];
+  const [indent, high] = [measure(label, DISC.labelFont) + GAP, 3.4 * DISC.discRadius];
   const pitch = wide + 10;
   const perRow = Math.min(decisions.length, Math.floor((width - indent) / pitch));
   const left = MARGIN + (width - perRow * pitch + indent) / 2;
@@ -121,15 +124,15 @@ function trackOf({ scenes, decisions }: ChainAnimation, width: number, top: numb
     group(disc({ x: 0, y: 0 }, value, DISC, 'plain', wide), at(i));
   const to = scenes.length;
   const dots = decisions.map((_, i) => dot(at(i), 2, 'muted'));
-  const name = text({ x: left - GAP, y: at(0).y }, 'end', label, DISC.small, 'note');
+  const name = text({ x: left - GAP, y: at(0).y }, 'end', label, DISC.labelFont, 'note');
   const filled = decisions.flatMap((it, i): TimedLayer[] => {
     if (it === undefined) return [];
     const from = scenes.findIndex(({ reached }) => reached >= i);
     if (it.required === undefined) return [{ items: [discAt(i, it.value)], from, to }];
-    const words = wide > 2 * DISC.pill ? '≠' : `${it.value}≠${it.required}`;
+    const words = wide > 2 * DISC.discRadius ? '≠' : `${it.value}≠${it.required}`;
     const clash = [
-      box(at(i), pitch + 2, 2.6 * DISC.pill, 4, 'change'),
-      text(at(i), 'middle', words, DISC.small, 'name'),
+      box(at(i), pitch + 2, 2.6 * DISC.discRadius, 4, 'change'),
+      text(at(i), 'middle', words, DISC.labelFont, 'name'),
     ];
     const goal = { items: [discAt(i, it.required)], from: 0, to: from };
     return [...(from > 0 ? [goal] : []), { items: clash, from, to }];
@@ -138,6 +141,6 @@ function trackOf({ scenes, decisions }: ChainAnimation, width: number, top: numb
     bottom: at(decisions.length - 1).y + high / 2,
     layers: [{ items: [name, ...dots], from: 0, to }, ...filled],
     cursor: (shown: readonly number[]) =>
-      shown.map((i) => box(at(i), pitch, 3 * DISC.pill, 4, 'witness')),
+      shown.map((i) => box(at(i), pitch, 3 * DISC.discRadius, 4, 'witness')),
   };
 }

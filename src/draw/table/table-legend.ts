@@ -45,7 +45,7 @@ function digitEntries(diagrams: readonly Diagram[], word: string): readonly Lege
   if (word === '' || !values.some((value) => value === '0' || value === '1')) {
     return [];
   }
-  const size = { pill: 7, small: 11 };
+  const size = { discRadius: 7, labelFont: 11 };
   const items = [...disc({ x: 8, y: 8 }, '0', size), ...disc({ x: 25, y: 8 }, '1', size)];
   return [{ items, words: word, width: 34 }];
 }

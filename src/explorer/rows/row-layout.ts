@@ -12,7 +12,7 @@ import type { LevelCell } from './row-cells.js';
 
 /* Lays out a ≈ as its row of executions, with room for the buttons that open its parts. */
 
-/** The sizes of a level. No text is smaller than `metrics.small`. */
+/** The sizes of a level. No text is smaller than `metrics.labelFont`. */
 export interface LevelStyle {
   readonly metrics: Metrics;
   /** The size of the relation symbols. */
@@ -86,9 +86,9 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
   const pitch = Math.min(...columns.slice(1).map(({ body }, i) => slots[i + 1]! + body.width));
   const steps = cells.map(({ step }, i) =>
     textLines(
-      step && i > 0 && !button ? phraseLines(step, pitch, metrics.small) : [],
+      step && i > 0 && !button ? phraseLines(step, pitch, metrics.labelFont) : [],
       'middle',
-      metrics.small,
+      metrics.labelFont,
     ),
   );
   const stepsTop = bottom + air - 3;
@@ -146,19 +146,19 @@ interface CellColumn {
 }
 
 function columnOf(cell: LevelCell, isFirst: boolean, metrics: Metrics, slot: number): CellColumn {
-  const { small, header, edge } = metrics;
+  const { labelFont, header, edge } = metrics;
   // The names also show who omits messages, which differs between executions.
   const needsNames = isFirst || cell.diagram.rows.some((it) => it.omits?.kinds.length);
   const diagram = { ...cell.diagram, labels: cell.diagram.labels && needsNames };
   const panel = layOut(diagram, metrics, Number.POSITIVE_INFINITY)[0]!;
   const { isHeaded, start } = new Geometry(diagram, metrics);
-  const name = textLines(nameLines(cell, panel.width, small), 'start', small, 'name');
+  const name = textLines(nameLines(cell, panel.width, labelFont), 'start', labelFont, 'name');
   // A short name fits to the left of the round numbers.
   const overlap = isHeaded && name.width <= start ? Math.min(header, name.height) : 0;
   const named = cell.name ? stack([name, panel], 1 - overlap, 'left') : panel;
   const overhang = diagram.decision?.required === undefined || isFirst ? 0 : slot;
-  const decision = decisionBlock(diagram.decision, named.width + overhang, small);
-  const note = cell.footnote && textBlock(cell.footnote, named.width, small, 'note');
+  const decision = decisionBlock(diagram.decision, named.width + overhang, labelFont);
+  const note = cell.footnote && textBlock(cell.footnote, named.width, labelFont, 'note');
   return {
     body: stack([named, space(decision.width - overhang)], 0, 'centre'),
     foot: note ? stack([note, decision], 0, 'centre') : decision,

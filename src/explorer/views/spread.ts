@@ -1,6 +1,6 @@
-import type { Spot } from '../../draw/layout/grid.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { comparedRows, executionDiagram, lastRoundOf } from '../../draw/model/execution-diagram.js';
+import type { Spot } from '../../draw/model/grid.js';
 import type { Viewport } from '../../draw/model/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';

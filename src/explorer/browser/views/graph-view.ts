@@ -80,7 +80,7 @@ export class GraphView implements Panel {
     const ends = svgElement('g');
     ends.innerHTML = elements(
       [chain[0]!, chain.at(-1)!].flatMap((node, value) => [
-        ...disc(at(node), `${value}`, { pill: 10, small: 12 }),
+        ...disc(at(node), `${value}`, { discRadius: 10, labelFont: 12 }),
         text(moved(at(node), 0, -22), 'middle', value ? 'α^n' : 'α^0', 17, 'name'),
       ]),
     );

@@ -1,4 +1,4 @@
-import { type Column, roundColumns } from '../../../draw/layout/grid.js';
+import { type Column, roundColumns } from '../../../draw/model/grid.js';
 import type { ChainTable } from '../../../draw/table/chain-table.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';

@@ -1,10 +1,10 @@
-import { grid } from '../../../draw/layout/grid.js';
 import {
   type Diagram,
   diagram,
   type LinePlace,
   type RollbackArrow,
 } from '../../../draw/model/diagram.js';
+import { grid } from '../../../draw/model/grid.js';
 import type { Prefix } from '../../../model/events/causal.js';
 import type { Run } from '../../../model/events/run.js';
 

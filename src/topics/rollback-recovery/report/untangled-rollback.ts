@@ -1,3 +1,4 @@
+import { axisKindOf } from '../../../draw/model/axis-kind.js';
 import type { Arrow, Diagram, LinePlace } from '../../../draw/model/diagram.js';
 import { columns } from '../../../model/events/causal.js';
 import type { Event, Run } from '../../../model/events/run.js';
@@ -10,7 +11,7 @@ import { cascadeDiagram, type RollbackStage } from './rollback-diagram.js';
  */
 export function untangledCascade(run: Run, stages: readonly RollbackStage[]): Diagram {
   const usual = cascadeDiagram(run, stages);
-  const canStretch = !usual.isTimed && usual.columns[0]?.kind === 'event';
+  const canStretch = axisKindOf(usual) === 'causal';
   if (!canStretch || !mayBeTangled(usual)) return usual;
   const { kept } = stages.at(-1)!;
   const ends = columns(run).map((all, p) => all[kept[p]! - 1] ?? -1);

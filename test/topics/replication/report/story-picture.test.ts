@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bendsOf } from '../../../../src/draw/layout/detour.js';
+import { bendsOf } from '../../../../src/draw/layout/axes/detour.js';
 import type { Geometry } from '../../../../src/draw/layout/geometry.js';
 import { panelsOf } from '../../../../src/draw/layout/layout.js';
 import { METRICS } from '../../../../src/draw/layout/metrics.js';

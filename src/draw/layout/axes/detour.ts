@@ -1,22 +1,22 @@
-import type { Arrow } from '../model/diagram.js';
-import type { CentredBox, Point } from './figure.js';
-import type { Geometry } from './geometry.js';
-import { along } from './plane.js';
+import type { Arrow } from '../../model/diagram.js';
+import type { CentredBox, Point } from '../figure.js';
+import { along } from '../plane.js';
+import type { PanelPositions } from './time-axis.js';
 
 /**
  * The points at which a message bends so that it passes behind no box. This applies to timed
  * diagrams, which order all events by time and draw steps as labelled boxes. The message crosses
  * other rows in its sender's column, which has no other box, and then stays between two rows.
  */
-export function bendsOf(geometry: Geometry, arrow: Arrow): readonly Point[] {
+export function bendsOf(geometry: PanelPositions, arrow: Arrow): readonly Point[] {
   const [from, tip] = [geometry.point(arrow.from), geometry.tip(arrow)];
   const [sender, receiver] = [arrow.from.row, arrow.to.row];
   const last = sender < receiver ? Math.ceil(receiver) - 1 : Math.floor(receiver) + 1;
   const crosses = (last - sender) * (receiver - sender) > 0;
-  const { dot, small } = geometry.metrics;
+  const { dot, labelFont } = geometry.metrics;
   // A bend on a process's line would look as if that process relayed the message.
   const left = tip.y - geometry.y(last);
-  const beyond = Math.sign(left) * Math.min(1.9 * small, Math.abs(left) / 2);
+  const beyond = Math.sign(left) * Math.min(1.9 * labelFont, Math.abs(left) / 2);
   const start = crosses ? { x: from.x + dot, y: geometry.y(last) + beyond } : from;
   const corners = [
     ...cornersOf(geometry.boxesIn(crosses ? last : sender), start, tip, 1.5 * dot),

@@ -1,0 +1,109 @@
+import type { Arrow, Mark, Row } from '../../model/diagram.js';
+import type { Spot } from '../../model/grid.js';
+import { arrowLabels } from '../arrow-labels.js';
+import { isCrowded, shownEmphasis, showsChange } from '../drawn-part.js';
+import type { Block, Item } from '../figure.js';
+import type { Geometry } from '../geometry.js';
+import { group } from '../items.js';
+import { recoveryLine, rollbackArrows } from '../rollback-marks.js';
+import { valueHeadings } from '../value-headings.js';
+import { band, frame, headingAndBoundary } from './background.js';
+import { isNamedBelow, markSymbol } from './marks.js';
+import {
+  barsPerColumn,
+  endsAtBar,
+  lossBar,
+  message,
+  messageInCrowd,
+  sentPerColumn,
+} from './messages.js';
+import { nameAndInput, processLine } from './processes.js';
+
+/** Layers that have been drawn. The executions of a chain repeat the same few rounds many times. */
+export type ItemCache = Map<string, readonly Item[]>;
+
+/** Lays out one panel of a space-time diagram in layers, from back to front. */
+export function layOutPanel(geometry: Geometry, sharedCache?: ItemCache): Block {
+  const { width, height, diagram, metrics, key: geometryKey } = geometry;
+  const { rows, columns, marks } = diagram;
+  // The keys do not cover the boxes around which messages bend.
+  const cache = geometry.axis.hasBoxes ? undefined : sharedCache;
+
+  // Draws the parts, or reuses an equal layer from the cache.
+  const layer = <Part>(
+    name: string,
+    parts: readonly Part[],
+    draw: (geometry: Geometry, part: Part, index: number) => readonly Item[],
+    keyOf: (geometry: Geometry, part: Part) => string,
+  ): Item => {
+    const key = cache ? `${geometryKey} ${name} ${parts.map((it) => keyOf(geometry, it))}` : '';
+    const items = cache?.get(key) ?? parts.map((part, i) => group(draw(geometry, part, i)));
+    cache?.set(key, items);
+    return group(items);
+  };
+
+  const arrows = diagram.arrows.filter((arrow) => !arrow.hidden);
+  const unchanged = arrows.filter((arrow) => !showsChange(arrow));
+  const messageLayer = (sent: readonly Arrow[]): Item =>
+    isCrowded(diagram)
+      ? layer('crowd', sent, messageInCrowd, messageKey)
+      : layer('messages', sent, message, messageKey);
+  const crashes = crashesKey(geometry);
+
+  const items = [
+    group(rows.flatMap((row, index) => band(geometry, row, index))),
+    ...(metrics.hasFrame ? [frame(geometry)] : []),
+    layer('rounds', columns, headingAndBoundary, (_, column) => JSON.stringify(column)),
+    ...valueHeadings(geometry),
+    ...sentPerColumn(unchanged, columns).map(messageLayer),
+    layer(`lines ${crashes}`, rows, processLine, lineKey),
+    layer('changes', arrows.filter(showsChange), message, messageKey),
+    ...recoveryLine(geometry),
+    ...rollbackArrows(geometry),
+    layer(`marks ${crashes}`, marks, markSymbol, markKey),
+    group(arrowLabels(geometry)),
+    ...barsPerColumn(arrows).map((stopped) => layer('bars', stopped, lossBar, barKey)),
+    layer('names', rows, nameAndInput, nameKey),
+  ];
+  return { width, height, items };
+}
+
+/*
+ * The keys of the cache. Each must cover everything that its layer reads. It may leave out other
+ * fields, so that more layers are equal.
+ */
+
+function messageKey(geometry: Geometry, arrow: Arrow): string {
+  const { from, to, fate, tampered, control, cut, reach, tells } = arrow;
+  // The place of a bar depends on the other arrows.
+  const barX = endsAtBar(arrow) ? geometry.lossBar(to).x : undefined;
+  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${barX}`;
+  return `${course} ${fate} ${tampered} ${control} ${tells} ${shownEmphasis(arrow)}`;
+}
+
+function barKey(geometry: Geometry, arrow: Arrow): string {
+  const { x, radius } = geometry.lossBar(arrow.to);
+  return `${spotKey(arrow.to)} ${x} ${radius} ${shownEmphasis(arrow)}`;
+}
+
+function spotKey({ row, side, column }: Spot): string {
+  return `${row}${side}${column}`;
+}
+
+/** Covers the places of the crashes, which depend on the arrows around them. */
+function crashesKey(geometry: Geometry): string {
+  const crashes = geometry.diagram.marks.filter(({ kind }) => kind === 'crash');
+  return crashes.map(({ at }) => `${geometry.crash(at).x} ${geometry.isCrashInTheWay(at)}`).join();
+}
+
+function markKey(geometry: Geometry, mark: Mark): string {
+  return `${JSON.stringify(mark)} ${isNamedBelow(geometry, mark)}`;
+}
+
+function lineKey(_: Geometry, row: Row): string {
+  return JSON.stringify({ ...row, value: undefined, changed: undefined });
+}
+
+function nameKey(_: Geometry, row: Row): string {
+  return JSON.stringify({ ...row, crash: undefined });
+}
