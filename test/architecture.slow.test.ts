@@ -45,6 +45,25 @@ test('a topic’s logic imports no reports, pages or commands', () => {
   expect(logic.filter(({ target }) => isOutput(target))).toEqual([]);
 });
 
+test('the code that composes a figure neither lays it out nor exports it', () => {
+  const reached = new Set(
+    [...sources.keys()].filter((it) => it.startsWith('report/figure-content/')),
+  );
+  // `Answer` only names the type of a figure, which is declared next to its renderers.
+  const followed = imports.filter(({ file }) => file !== 'report/answer.ts');
+  for (const file of reached) {
+    for (const { target } of followed.filter((it) => it.file === file)) reached.add(target);
+  }
+  expect(reached).toContain('draw/model/grid.ts');
+  expect([...reached].filter((file) => /^draw\/(layout|render|output)\//.test(file))).toEqual([]);
+});
+
+test('only the model of a diagram asks whether it is timed', () => {
+  const asking = [...sources].flatMap(([file, { text }]) => (/\bisTimed\b/.test(text) ? file : []));
+  expect(asking).toContain('draw/model/axis-kind.ts');
+  expect(asking.filter((file) => !file.startsWith('draw/model/'))).toEqual([]);
+});
+
 describe('in the code that tests algorithms', () => {
   const filesWith = (pattern: RegExp): readonly string[] =>
     [...sources].flatMap(([file, { text }]) =>

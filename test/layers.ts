@@ -42,6 +42,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'plan',
     'index.ts',
   ],
+  'draw/': [
+    'model',
+    'layout',
+    'render',
+    'board graph phases slots table tree',
+    'output',
+    'index.ts',
+  ],
   'topics/': ['algorithms replication rollback-recovery', 'teaching'],
   'topics/algorithms/': [
     'algorithm',

@@ -1,7 +1,7 @@
+import { FIGURE_FORMATS } from '../draw/output/formats.js';
 import type { Model } from '../kernel/model/model.js';
 import { isBinaryCrashModel } from '../model/variant.js';
 import type { Answer } from '../report/answer.js';
-import { FIGURE_FORMATS } from '../report/figure-content/formats.js';
 import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';
 import type { Style } from '../report/style.js';
 import {

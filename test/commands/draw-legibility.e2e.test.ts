@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FIGURE_KINDS } from '../../src/report/figure-content/drawable.js';
+import type { FIGURE_KINDS } from '../../src/draw/output/drawable.js';
 import { sameview } from '../app/cli/sameview.js';
 
 const STORY = 'scenarios/replication/replicate-slides/slides.json';

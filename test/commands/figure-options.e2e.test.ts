@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type FIGURE_KINDS, KIND_OPTIONS } from '../../src/report/figure-content/drawable.js';
+import { type FIGURE_KINDS, KIND_OPTIONS } from '../../src/draw/output/drawable.js';
 import { sameview } from '../app/cli/sameview.js';
 import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 

@@ -4,8 +4,8 @@ import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
 import { overview } from '../../src/draw/layout/overview.js';
 import type { DrawnOutline } from '../../src/draw/model/outline.js';
 import type { Picture } from '../../src/draw/model/picture.js';
+import { render } from '../../src/draw/output/render.js';
 import { tikz } from '../../src/draw/render/tikz.js';
-import { render } from '../../src/report/figure-content/render.js';
 import { OUTLINES, PICTURES } from './examples.js';
 
 // `npx vitest run test/draw/golden.test.ts -u` writes the files again. Then open those that have

@@ -1,8 +1,9 @@
 import { stack } from '../../draw/layout/arrange.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import { layOutPicture } from '../../draw/layout/lay-out-picture.js';
-import { nodeName, ringDrawing, ringFigure } from '../../draw/layout/ring.js';
+import { ringDrawing, ringFigure } from '../../draw/layout/ring-figure.js';
 import { picture } from '../../draw/model/picture.js';
+import { nodeName } from '../../draw/model/ring.js';
 import { type Child, each, fill, h, label } from '../../explorer/browser/dom.js';
 import { explained } from '../../explorer/browser/views/glossary-panel.js';
 import { blockElement, MIN_SCALE } from '../../explorer/browser/widgets/drawing.js';

@@ -14,14 +14,14 @@ import { usageError } from '../framework/command-error.js';
 import { SUBJECTS } from '../framework/declare/subjects.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
-import { assertChainDrawable } from '../framework/output/drawable.js';
+import { assertChainDrawable } from '../framework/output/figure-limits.js';
 import { algorithmModelOf, impliedProcesses } from '../model/model-of.js';
 import { assertTextbookAnswers } from '../model/question.js';
 import { type ExecutionArgument, parseArguments } from '../options/execution.js';
 import { figureNames } from '../options/figure-names.js';
 import { inferredModel } from '../options/inferred-model.js';
-import { blanksError, type Drawn } from './figure.js';
 import type { DrawRequest } from './request.js';
+import { blanksError, type Composition } from './stages.js';
 import { namesIn, styleFor } from './style.js';
 import { sourcesOf } from './subjects/written-executions.js';
 
@@ -35,15 +35,15 @@ export type ByzantineInput =
  * Such input has no chain, so there is no part to select and no figure to choose.
  * @throws CommandError
  */
-export async function drawByzantine(
+export async function composeByzantine(
   context: Context,
   input: ByzantineInput,
   request: DrawRequest,
-): Promise<Drawn> {
+): Promise<Composition> {
   const drawn =
     input.form === 'proof'
-      ? await drawRing(context, input.file, request)
-      : drawForgeries(context, request);
+      ? await composeRing(context, input.file, request)
+      : composeForgeries(context, request);
   if (request.figure === 'animation') {
     throw usageError('--animate requires a chain');
   }
@@ -53,12 +53,12 @@ export async function drawByzantine(
   return drawn;
 }
 
-/** Draws the proof that Byzantine agreement needs n > 3f, even if a file's version is invalid. */
-async function drawRing(
+/** Composes the proof that Byzantine agreement needs n > 3f, even from an invalid file. */
+async function composeRing(
   context: Context,
   file: InputFile | undefined,
   { input, highlight, style }: DrawRequest,
-): Promise<Drawn> {
+): Promise<Composition> {
   const processes = input.processes ?? (file ? undefined : impliedProcesses(input.faulty));
   const checked = await windowsOf(context, { ...input, processes }, file);
 
@@ -77,10 +77,10 @@ async function drawRing(
 }
 
 /**
- * Draws one or two executions with Byzantine processes. Without an algorithm, it is unknown what a
- * correct process would have sent, so two executions are shown without a relation between them.
+ * Composes one or two executions with Byzantine processes. Without an algorithm, it is unknown
+ * what a correct process would have sent, so two executions are shown without a relation.
  */
-function drawForgeries(context: Context, request: DrawRequest): Drawn {
+function composeForgeries(context: Context, request: DrawRequest): Composition {
   const { operands, input } = request;
   assertTextbookAnswers(input.question, 'an execution with Byzantine failures');
   context.assertApplicable('executions');

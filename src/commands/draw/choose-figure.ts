@@ -1,8 +1,8 @@
 import { MAX_STRIP_LINKS } from '../../proof/levels/row-cuts.js';
-import type { Arrangement } from '../../report/figure-content/chain-figure.js';
+import type { Arrangement } from '../../report/figure-content/compose-excerpt.js';
 import type { AsyncWork } from '../../support/work.js';
-import type { ChosenFigure } from './figure.js';
 import type { DrawRequest } from './request.js';
+import type { ChosenFigure } from './stages.js';
 import { type DrawSubject, type ExcerptSubject, linksIn } from './subjects/subject.js';
 
 /**

@@ -8,9 +8,9 @@ import {
   MAX_EXECUTIONS,
   tooLarge,
   tooManyExecutions,
-} from '../framework/output/drawable.js';
-import type { ChosenFigure } from './figure.js';
+} from '../framework/output/figure-limits.js';
 import type { DrawRequest } from './request.js';
+import type { ChosenFigure } from './stages.js';
 
 /*
  * A chain file meets two limits. The first bounds the memory for reading it. The second applies

@@ -9,7 +9,7 @@ import { LimitReached } from '../../support/work.js';
 import type { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { performWithinLimit } from '../framework/host/perform.js';
-import { tooLarge } from '../framework/output/drawable.js';
+import { tooLarge } from '../framework/output/figure-limits.js';
 
 /**
  * With more nodes than this, the figure blurs. Each node is a facet, which groups the executions in

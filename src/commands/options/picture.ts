@@ -1,7 +1,7 @@
 import type { Command, Option, OptionValues } from '@commander-js/extra-typings';
 import type { PictureOptions } from '../../draw/model/picture.js';
+import type { PictureWidth } from '../../draw/output/width.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import type { PictureWidth } from '../../report/figure-content/width.js';
 import { option, optionFrom } from '../framework/declare/option.js';
 import type { OptionSpec } from '../framework/declare/option-spec.js';
 import type { NamingOptions } from './figure-names.js';

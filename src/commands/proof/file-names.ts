@@ -16,7 +16,7 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import type { InputFile } from '../framework/input/input.js';
-import { MAX_EXECUTIONS, tooManyExecutions } from '../framework/output/drawable.js';
+import { MAX_EXECUTIONS, tooManyExecutions } from '../framework/output/figure-limits.js';
 import type { ModelOptions } from '../model/model-of.js';
 import type { QuestionOptions } from '../model/question.js';
 import { modelRequirements } from '../options/requirements.js';

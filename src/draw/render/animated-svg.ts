@@ -1,5 +1,5 @@
+import type { AnimatedFigure, TimedLayer } from '../layout/animated-figure.js';
 import { decimal } from '../layout/plane.js';
-import type { AnimatedFigure, TimedLayer } from '../table/animation.js';
 import { fingerprint, layeredSvg, type SvgOptions } from './svg.js';
 
 const SLIDE_SECONDS = 0.4;

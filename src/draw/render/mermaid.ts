@@ -1,6 +1,5 @@
 import { isFault } from '../../model/failures/omissions.js';
 import { isBoxed } from '../layout/axes/axis-of.js';
-import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
@@ -9,6 +8,7 @@ import { plainLabel } from '../model/label-parts.js';
 import { MARK_NAMES } from '../model/mark-names.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
+import { edgesOf, nodeName, type Ring } from '../model/ring.js';
 
 /** A zero-width space, for places where Mermaid requires text. */
 const BLANK = '#8203;';

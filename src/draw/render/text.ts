@@ -3,7 +3,6 @@ import { assertCall } from '../../support/input/wrong-call.js';
 import { abbreviated } from '../../support/text/count.js';
 import { unspacedLines } from '../../support/text/unspaced.js';
 import { evenFlow, flow } from '../layout/arrange.js';
-import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
 import {
   type ChainOutline,
@@ -13,6 +12,7 @@ import {
   outlineLines,
 } from '../model/outline.js';
 import { type Picture, type PictureCell, stagesOf, symbolOf } from '../model/picture.js';
+import { edgesOf, nodeName, type Ring } from '../model/ring.js';
 import { Canvas } from './canvas.js';
 import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';

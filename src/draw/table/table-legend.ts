@@ -9,8 +9,8 @@ import {
 } from '../layout/legend.js';
 import { disc } from '../layout/symbols.js';
 import type { Diagram } from '../model/diagram.js';
-import { signsBetween, type TableRow } from './chain-table.js';
 import { proseWidth } from './prose-width.js';
+import { signsBetween, type TableRow } from './table.js';
 import type { TableGrid } from './table-grid.js';
 
 /** The symbols that these rows use, or nothing if there is no legend. */

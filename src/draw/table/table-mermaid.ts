@@ -1,7 +1,7 @@
 import { decisionPhrases } from '../model/decision.js';
 import { signOf } from '../model/picture.js';
 import { accessible, escapeMermaid } from '../render/mermaid.js';
-import { headingOf, type ProofTable, type TableCell } from './chain-table.js';
+import { headingOf, type ProofTable, type TableCell } from './table.js';
 
 /** A flowchart with one subgraph per row. The opened ≈ is a thick line. */
 export function tableMermaid(table: ProofTable): string {

@@ -1,6 +1,6 @@
 import type { Row } from '../model/diagram.js';
 import type { Picture, PictureCell } from '../model/picture.js';
-import { openingOf, type Table, type TableCell } from './chain-table.js';
+import { openingOf, type Table, type TableCell } from './table.js';
 
 /**
  * A table's cells as a plain sequence of diagrams. It serves Mermaid, and executions that are so

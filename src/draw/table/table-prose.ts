@@ -2,8 +2,8 @@ import { padded } from '../layout/arrange.js';
 import type { Block, TextRole } from '../layout/figure.js';
 import { box, group, text } from '../layout/items.js';
 import type { Emphasis } from '../model/diagram.js';
-import { type TableWords, tableWords } from './chain-table.js';
 import { proseLines, proseWidth } from './prose-width.js';
+import { type TableWords, tableWords } from './table.js';
 import type { TableGrid } from './table-grid.js';
 
 /* The sentences around a table's cells. */

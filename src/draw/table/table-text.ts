@@ -11,7 +11,7 @@ import {
   type ProofTable,
   signsBetween,
   type TableRow,
-} from './chain-table.js';
+} from './table.js';
 import { tablePicture } from './table-picture.js';
 import { lineText, type TextGrid, textGrid, textLines } from './text-line.js';
 import { rowsFor, type WrappedRow, wrapRows } from './wrap-rows.js';

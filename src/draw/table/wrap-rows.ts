@@ -7,7 +7,7 @@ import {
   type TableRow,
   type TableWords,
   tableWords,
-} from './chain-table.js';
+} from './table.js';
 
 /** The cells of a row that are side by side. */
 export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
+import { colourText } from '../../draw/output/colour-text.js';
 import { graphemes } from '../../draw/render/canvas.js';
-import { colourText } from '../../report/figure-content/colour-text.js';
 import type { Style } from '../../report/style.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { helpLines, MAIN_KEYS } from './help.js';

@@ -1,5 +1,5 @@
-import type { AnimationScene, ChainAnimation } from '../../draw/table/animation.js';
-import { type TableRow, tableWords } from '../../draw/table/chain-table.js';
+import type { AnimationScene, ChainAnimation } from '../../draw/table/animation-scenes.js';
+import { type TableRow, tableWords } from '../../draw/table/table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { count } from '../../support/text/count.js';
 import { runToEnd } from '../../support/work.js';

@@ -1,5 +1,5 @@
-import type { Ring } from '../../draw/layout/ring.js';
 import { symbolOf } from '../../draw/model/picture.js';
+import type { Ring } from '../../draw/model/ring.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import { writtenModel } from '../../model/variant.js';
 import type { ProofLevel } from '../../proof/levels/level.js';

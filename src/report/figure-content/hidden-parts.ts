@@ -1,4 +1,3 @@
-import type { PictureTheme } from '../../draw/render/svg-style.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 
 /*
@@ -59,12 +58,6 @@ export function hides(options: HidingOptions, part: FigurePart): boolean {
 /** Whether some executions or the witnesses are left to fill in, while the rest is drawn. */
 export function hasBlanks(options: HidingOptions): boolean {
   return hasBlankExecutions(options) || options.blankWitnesses === true;
-}
-
-/** Whether a figure is an exercise on paper, whose lines must survive a black-and-white copy. */
-export function isForCopier(options: HidingOptions, theme: PictureTheme | undefined): boolean {
-  const asksForMistake = hides(options, 'mistakes') && theme === 'mono';
-  return hasBlanks(options) || hides(options, 'contents') || asksForMistake;
 }
 
 /** Whether the execution with this index is drawn as an empty diagram. */

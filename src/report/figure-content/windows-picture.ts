@@ -1,4 +1,4 @@
-import type { Ring } from '../../draw/layout/ring.js';
+import type { Ring } from '../../draw/model/ring.js';
 import type { WindowProof } from '../../kernel/byzantine/checker.js';
 import type { NamedWindows } from '../../proof/byzantine/construction.js';
 import { describeByzantine } from '../../proof/byzantine/explain.js';

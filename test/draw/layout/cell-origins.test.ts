@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { proseWidth } from '../../../src/draw/table/prose-width.js';
-import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import { layOutChain } from '../../../src/draw/table/table-figure.js';
 import { excerpt } from '../../../src/similarity/chain/excerpt.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { sheetTable, stepCells } from '../../../src/topics/teaching/exercises/step-tables.js';
@@ -18,7 +18,7 @@ law([fc.integer({ min: 400, max: 700 }), fc.boolean(), anyOrigin], { numRuns: dr
     const cells = stepCells(chain.model, excerpt(chain, 0n, 1n).steps, { links: 'asked' });
     const untitled = cells.map((cell) => ({ ...cell, name: undefined, origin }));
     const table = { ...sheetTable(chain.model, untitled), hasLargeCells, penCells: undefined };
-    const items = placed(tableFigure(table, { width, legend: false }).items);
+    const items = placed(layOutChain(table, { width, legend: false }).items);
 
     const texts = items.filter((item) => item.kind === 'text');
     const boxes = items.filter((item) => item.kind === 'box');

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { isCrossed } from '../../../src/draw/layout/crossing.js';
 import { flattened } from '../../../src/draw/layout/plane.js';
-import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import { layOutChain } from '../../../src/draw/table/table-figure.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
+import { composeExcerpt } from '../../../src/report/figure-content/compose-excerpt.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { draws, law } from '../../law.js';
 
@@ -45,8 +45,8 @@ law([rows, fc.boolean(), fc.integer({ min: 345, max: 900 })], { numRuns: draws(3
   'no arrow runs through a crash, and only among many arrows does one pass behind it',
   (excerpt, drawsAll, width) => {
     const options = { marks: false, messages: drawsAll ? 'all' : undefined } as const;
-    const table = runToEnd(chainFigure(excerpt, 'strip', options));
-    const items = flattened(tableFigure(table, { width, legend: false }).items);
+    const table = runToEnd(composeExcerpt(excerpt, 'strip', options));
+    const items = flattened(layOutChain(table, { width, legend: false }).items);
     const arrows = items.flatMap((item) =>
       item.kind === 'line' && ['message', 'lost', 'crowded'].includes(item.role) ? item : [],
     );

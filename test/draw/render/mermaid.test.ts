@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { namedCell } from '../../../src/draw/model/picture.js';
-import { render } from '../../../src/report/figure-content/render.js';
+import { render } from '../../../src/draw/output/render.js';
 import { linkTable } from '../../../src/report/figure-content/table/small-tables.js';
 import { x } from '../../notation.js';
 import { excerptOf, PICTURES } from '../examples.js';

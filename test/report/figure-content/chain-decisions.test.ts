@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { strip } from '../../../src/draw/model/picture.js';
-import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import { layOutChain } from '../../../src/draw/table/table-figure.js';
 import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
@@ -140,7 +140,7 @@ describe('the rows of a chain’s diagram', () => {
   law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], {
     numRuns: draws(30),
     examples: [[pictures[1]!, 590]],
-  })('fit any width', (picture, width) => tableFigure(picture, { width }).width < width + 0.01);
+  })('fit any width', (picture, width) => layOutChain(picture, { width }).width < width + 0.01);
 });
 
 test('the "silenced" style draws only the messages of the process whose input is changing', () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { TableCell } from '../../../src/draw/table/chain-table.js';
+import type { TableCell } from '../../../src/draw/table/table.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { levelsPicture } from '../../../src/report/figure-content/table/levels-picture.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';

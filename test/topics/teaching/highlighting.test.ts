@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Item } from '../../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import { layOutChain } from '../../../src/draw/table/table-figure.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { DIFFICULTIES, type SheetPicture } from '../../../src/topics/teaching/exercise.js';
 import { cellsIn } from '../../../src/topics/teaching/print/alternative-text.js';
@@ -23,7 +23,7 @@ function highlights(picture: SheetPicture): readonly Item[] {
   // A diagram that is cut into panels has faint letters at the cuts, which are not highlights.
   const room = { width: 100_000 };
   const figure =
-    picture.kind === 'chain-table' ? tableFigure(picture, room) : layOutPicture(picture, room);
+    picture.kind === 'chain-table' ? layOutChain(picture, room) : layOutPicture(picture, room);
   return figure.items.flatMap(within);
 }
 

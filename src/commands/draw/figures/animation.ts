@@ -1,14 +1,10 @@
-import { animatedSvg } from '../../../draw/render/animated-svg.js';
-import { type ChainAnimation, layOutAnimation } from '../../../draw/table/animation.js';
-import { tableWords } from '../../../draw/table/chain-table.js';
+import { renderAnimation } from '../../../draw/output/render-animation.js';
 import { chainAnimation } from '../../../report/figure-content/chain-animation.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
-import { type PictureWidth, pixels } from '../../../report/figure-content/width.js';
 import { usageError } from '../../framework/command-error.js';
-import { tooLarge } from '../../framework/output/drawable.js';
-import type { PictureSize } from '../../options/picture.js';
-import type { Drawn } from '../figure.js';
+import { tooLarge } from '../../framework/output/figure-limits.js';
 import type { DrawRequest } from '../request.js';
+import type { Composition } from '../stages.js';
 import { type ExcerptSubject, linksIn } from '../subjects/subject.js';
 import { prepareExcerpt } from './excerpt.js';
 
@@ -16,10 +12,10 @@ import { prepareExcerpt } from './excerpt.js';
 const MAX_LINKS = 63n;
 
 /**
- * Draws an animated SVG that shows a chain link by link.
+ * Composes an animated SVG that shows a chain link by link.
  * @throws CommandError if there are no links to animate, or too many
  */
-export function drawAnimation(subject: ExcerptSubject, request: DrawRequest): Drawn {
+export function composeAnimation(subject: ExcerptSubject, request: DrawRequest): Composition {
   const links = linksIn(subject);
   if (links === 0n) {
     throw usageError('--animate requires at least two executions');
@@ -37,26 +33,4 @@ export function drawAnimation(subject: ExcerptSubject, request: DrawRequest): Dr
     facts: () => excerptFacts(selected, {}),
     notesBefore,
   };
-}
-
-/** Renders an animation as SVG. It cannot wrap, so it is scaled down to fit `width`. */
-function renderAnimation(animation: ChainAnimation, size: PictureSize): string {
-  const { scale = 1, theme, legend, width, title, caption } = size;
-  const scenes = animation.scenes.map((scene) =>
-    caption === undefined
-      ? scene
-      : { ...scene, row: { ...scene.row, remark: tableWords(caption || '') } },
-  );
-  const heading = title && { title, showsTitle: true };
-
-  const figure = layOutAnimation({ ...animation, scenes, ...heading }, legend);
-  return animatedSvg(figure, { scale: Math.min(scale, maxPixels(width) / figure.width), theme });
-}
-
-/** Only TeX can evaluate a width such as `\textwidth`, so that sets no limit. */
-function maxPixels(width: PictureWidth | undefined): number {
-  if (width?.kind === 'length') {
-    return pixels(width.points);
-  }
-  return width?.kind === 'plain' ? width.value : Number.POSITIVE_INFINITY;
 }

@@ -15,7 +15,7 @@ import { isWordless, withWordlessTitles } from '../../../report/figure-content/w
 import { length } from '../../../similarity/chain/derivation.js';
 import { excerpt as cutExcerpt, type Excerpt } from '../../../similarity/chain/excerpt.js';
 import { inNames } from '../../../similarity/chain/name.js';
-import { assertChainDrawable } from '../../framework/output/drawable.js';
+import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { askedPlaces, outOfRangeError } from '../places.js';
 import type { DrawRequest, DrawStyle } from '../request.js';
 import { namesIn, styleFor } from '../style.js';

@@ -3,23 +3,23 @@ import { hides } from '../../../report/figure-content/hidden-parts.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
 import { CommandError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
-import { assertChainDrawable } from '../../framework/output/drawable.js';
-import type { Drawn } from '../figure.js';
+import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import type { DrawRequest } from '../request.js';
+import type { Composition } from '../stages.js';
 import type { FaultySubject, ListSubject } from '../subjects/subject.js';
-import { drawAnimation } from './animation.js';
-import { drawTable } from './table.js';
+import { composeAnimation } from './animation.js';
+import { composeTable } from './table.js';
 
 /**
- * Draws the failing instance of a statement or lemma. The figure comes with the file's error,
+ * Composes the failing instance of a statement or lemma. The figure comes with the file's error,
  * unless it hides the mistake for students to find.
  * @throws CommandError with that error if it has no such instance, or if the options need a chain
  */
-export async function drawFalseStep(
+export async function composeFalseStep(
   context: Context,
   { file, diagnostic, falseStep }: FaultySubject,
   request: DrawRequest,
-): Promise<Drawn> {
+): Promise<Composition> {
   const { figure, selection, blanks, style } = request;
   const failure = new CommandError(diagnostic, file.name);
   const needsChain = selection || blanks || figure === 'ends' || figure === 'outline';
@@ -27,9 +27,9 @@ export async function drawFalseStep(
     throw failure;
   }
 
-  let drawn: Drawn;
+  let drawn: Composition;
   try {
-    drawn = await drawPair(context, falseStep, request);
+    drawn = await composePair(context, falseStep, request);
   } catch (obstacle) {
     // The file's error matters more than the reason why it cannot be drawn.
     throw obstacle instanceof CommandError ? failure : obstacle;
@@ -42,11 +42,11 @@ export async function drawFalseStep(
   return { ...drawn, failure };
 }
 
-async function drawPair(
+async function composePair(
   context: Context,
   { model, first, executions, names = [], witness, isGap }: FalseStep,
   request: DrawRequest,
-): Promise<Drawn> {
+): Promise<Composition> {
   assertChainDrawable(model, executions.length);
   const [before, after] = executions;
   const gap = isGap ? 'separate' : undefined;
@@ -59,8 +59,8 @@ async function drawPair(
 
   const drawn =
     request.figure === 'animation'
-      ? drawAnimation(subject, request)
-      : await drawTable(context, { kind: 'table', subject, arrangement: 'link' }, request);
+      ? composeAnimation(subject, request)
+      : await composeTable(context, { kind: 'table', subject, arrangement: 'link' }, request);
   // The file's error already says why the step is false.
   return { ...drawn, notesBefore: [] };
 }

@@ -10,9 +10,9 @@ import {
 import { statementsPicture } from '../../../report/figure-content/table/statements-picture.js';
 import { groupedCount } from '../../../support/text/count.js';
 import { usageError } from '../../framework/command-error.js';
-import { assertChainDrawable, tooLarge } from '../../framework/output/drawable.js';
-import type { Drawn } from '../figure.js';
+import { assertChainDrawable, tooLarge } from '../../framework/output/figure-limits.js';
 import type { DrawRequest } from '../request.js';
+import type { Composition } from '../stages.js';
 import { proofStyleFor } from '../style.js';
 import type { ComputedSubject } from '../subjects/subject.js';
 import { sizeFacts } from './outline.js';
@@ -22,10 +22,10 @@ const MAX_PROCESSES = 12;
 const MAX_ROUNDS = 10;
 
 /**
- * Draws a row for each statement of a file, or for each level of the recursion down to one link.
+ * Composes a row for each statement of a file, or for each level of the recursion down to one link.
  * @throws CommandError if the model is too large, or the chain has no such link
  */
-export function drawLevels(subject: ComputedSubject, request: DrawRequest): Drawn {
+export function composeLevels(subject: ComputedSubject, request: DrawRequest): Composition {
   const { model, chain, annotations } = subject;
   if (!hasLevels(model)) {
     throw tooLarge(

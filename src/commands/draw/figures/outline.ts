@@ -9,17 +9,17 @@ import type { Chain } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { exactNumber } from '../../../support/text/json.js';
 import type { Context } from '../../framework/host/context.js';
-import type { Drawn, OutlineFigure } from '../figure.js';
 import type { DrawRequest } from '../request.js';
+import type { ChosenOutline, Composition } from '../stages.js';
 import { namesIn } from '../style.js';
 import { withLevels } from '../subjects/with-levels.js';
 
-/** Draws the lemmas of a chain with their numbers of links. */
-export async function drawOutline(
+/** Composes the lemmas of a chain with their numbers of links. */
+export async function composeOutline(
   context: Context,
-  { subject, chain: written, annotations }: OutlineFigure,
+  { subject, chain: written, annotations }: ChosenOutline,
   request: DrawRequest,
-): Promise<Drawn> {
+): Promise<Composition> {
   const chain = subject.kind === 'file' ? await withLevels(context, written) : written;
   const names = namesIn(subject, request);
   const lemmas = lemmasOf(chain.derivation, names);

@@ -1,4 +1,4 @@
-import type { ProofTable } from '../../../draw/table/chain-table.js';
+import type { ProofTable } from '../../../draw/table/table.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import { ProofLevel } from '../../../proof/levels/level.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
@@ -18,15 +18,15 @@ import {
   statementsPicture,
 } from '../../../report/figure-content/table/statements-picture.js';
 import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
-import type { Drawn, SummaryFigure } from '../figure.js';
 import { blankIndicesIn } from '../places.js';
 import type { DrawRequest } from '../request.js';
+import type { ChosenSummary, Composition } from '../stages.js';
 import { namesIn, proofStyleFor, styleFor } from '../style.js';
 import type { FileSubject } from '../subjects/subject.js';
 import { sizeFacts } from './outline.js';
 
-/** Draws the plan or the statements of a long proof. @throws CommandError */
-export function drawSummary(summary: SummaryFigure, request: DrawRequest): Drawn {
+/** Composes the plan or the statements of a long proof. @throws CommandError */
+export function composeSummary(summary: ChosenSummary, request: DrawRequest): Composition {
   const { subject, chain } = summary;
   if (subject.kind === 'computed') {
     const picture = pictureOf(summary, request, proofStyleFor(subject, request).chooseBlanks);
@@ -42,7 +42,7 @@ export function drawSummary(summary: SummaryFigure, request: DrawRequest): Drawn
 
 /** Whether a summary shows the executions of all these steps. */
 export function showsAll(
-  { chain, content }: SummaryFigure,
+  { chain, content }: ChosenSummary,
   steps: readonly NumberedStep[],
 ): boolean {
   if (steps.length === 0) {
@@ -60,7 +60,7 @@ export function showsAll(
 }
 
 function pictureOf(
-  { subject, chain, annotations, content }: SummaryFigure,
+  { subject, chain, annotations, content }: ChosenSummary,
   request: DrawRequest,
   chooseBlanks: ProofTableOptions['chooseBlanks'],
 ): ProofTable {

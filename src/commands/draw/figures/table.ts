@@ -1,5 +1,5 @@
-import { chainFigure } from '../../../report/figure-content/chain-figure.js';
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
+import { composeExcerpt } from '../../../report/figure-content/compose-excerpt.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
 import { hasBlanks } from '../../../report/figure-content/hidden-parts.js';
 import { MAX_QUESTION_EXECUTIONS } from '../../../report/figure-content/table/question-table.js';
@@ -8,24 +8,24 @@ import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { perform } from '../../framework/host/perform.js';
-import type { Drawn, TableFigure } from '../figure.js';
 import { blankIndicesIn } from '../places.js';
 import type { DrawRequest } from '../request.js';
+import type { ChosenTable, Composition } from '../stages.js';
 import type { ExcerptSubject } from '../subjects/subject.js';
 import { prepareExcerpt } from './excerpt.js';
 
-/** Draws one execution, a pair to compare, or a row. @throws CommandError */
-export async function drawTable(
+/** Composes one execution, a pair to compare, or a row. @throws CommandError */
+export async function composeTable(
   context: Context,
-  { subject, arrangement, part }: TableFigure,
+  { subject, arrangement, part }: ChosenTable,
   request: DrawRequest,
-): Promise<Drawn> {
+): Promise<Composition> {
   const { selected, shown, style, notesBefore } = prepareExcerpt(subject, request, part);
 
   const { blanks, selection } = request;
   const blankIndices = blanks && blankIndicesIn(shown, blanks, subject.first);
   const showsNotation = selection !== undefined && arrangement !== 'strip';
-  const work = chainFigure(shown, arrangement, { ...style, blankIndices, showsNotation });
+  const work = composeExcerpt(shown, arrangement, { ...style, blankIndices, showsNotation });
   const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
 
   return {
@@ -46,10 +46,10 @@ function notesOnSmallBlanks({ steps }: Excerpt, { style, format }: DrawRequest):
 }
 
 /**
- * Draws only the first and the last execution, joined by ≈.
+ * Composes only the first and the last execution, joined by ≈.
  * @throws CommandError if a link between them is invalid, since the ≈ would then be unfounded
  */
-export function drawEnds(subject: ExcerptSubject, request: DrawRequest): Drawn {
+export function composeEnds(subject: ExcerptSubject, request: DrawRequest): Composition {
   const { selected, shown, style, notesBefore } = prepareExcerpt(subject, request);
 
   const invalidLink = brokenLink(selected);

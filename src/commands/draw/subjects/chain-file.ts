@@ -14,7 +14,7 @@ import type { MissingChain } from '../../chain/described-chain.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { perform } from '../../framework/host/perform.js';
-import { MAX_EXECUTIONS } from '../../framework/output/drawable.js';
+import { MAX_EXECUTIONS } from '../../framework/output/figure-limits.js';
 import { assertSameProblem } from '../../model/question.js';
 import { modelRequirements } from '../../options/requirements.js';
 import { renumberingOf } from '../../proof/renumbering.js';

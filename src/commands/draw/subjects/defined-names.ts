@@ -6,7 +6,7 @@ import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { CommandError, usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
-import { assertChainDrawable } from '../../framework/output/drawable.js';
+import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { membersOf, onlyMember, readForNames } from '../../proof/file-names.js';
 import { findProof } from '../../proof/find-proof.js';
 import type { ProofRequest } from '../request.js';

@@ -19,7 +19,7 @@ import { areExecutions, hasForgery, readExecutions } from './written-executions.
 
 /**
  * Reads what the operands stand for: executions, textbook names, or a proof in any form. Input
- * with Byzantine failures is only recognised here, and `drawByzantine` reads it.
+ * with Byzantine failures is only recognised here, and `composeByzantine` reads it.
  * @throws CommandError if there is nothing to draw, or the input cannot be read
  */
 export async function readSubject(

@@ -13,7 +13,7 @@ import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
-import { assertChainDrawable } from '../../framework/output/drawable.js';
+import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { asChainOptions, impliedProcesses, modelOf } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
 import type { DrawRequest, ProofRequest } from '../request.js';

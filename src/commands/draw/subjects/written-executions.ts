@@ -11,7 +11,7 @@ import { textLine } from '../../../support/input/lines.js';
 import type { Names } from '../../../support/text/names.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
-import { assertChainDrawable } from '../../framework/output/drawable.js';
+import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import type { AlgorithmModelOptions } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
 import { type ExecutionArgument, modelFor, parseArguments } from '../../options/execution.js';

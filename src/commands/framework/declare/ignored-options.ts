@@ -61,7 +61,7 @@ async function whyNotSupported(
   { long }: Option,
   answers: readonly Answered[],
 ): Promise<string | undefined> {
-  const { KIND_OPTIONS, kindOf } = await import('../../../report/figure-content/drawable.js');
+  const { KIND_OPTIONS, kindOf } = await import('../../../draw/output/drawable.js');
   const flag = KIND_OPTIONS.find((it) => it === long);
   const picture = answers.find((it) => diagramFormat(it).length > 0)?.answer.picture;
   if (flag === undefined || picture === undefined) return undefined;

@@ -1,4 +1,4 @@
-import { type PictureWidth, parseWidth } from '../../../report/figure-content/width.js';
+import { type PictureWidth, parseWidth } from '../../../draw/output/width.js';
 import { IMAGES, LAID_OUT, LATEX } from '../../framework/declare/diagram-formats.js';
 import { InvalidValue, type OptionTable, oneOf } from '../../framework/declare/option-spec.js';
 import { itemsOf } from '../list.js';

@@ -1,6 +1,6 @@
 import { decisionSentence } from '../../../draw/model/decision.js';
 import { defaultZoom, viewportOf } from '../../../draw/model/viewport.js';
-import type { TableRow } from '../../../draw/table/chain-table.js';
+import type { TableRow } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { compare } from '../../../similarity/link/comparison.js';
 import type { ChainDecisions } from '../chain-decisions.js';

@@ -1,5 +1,5 @@
 import { stripTitle } from '../../../draw/model/picture.js';
-import { type ChainTable, type TableRow, tableWords } from '../../../draw/table/chain-table.js';
+import { type ChainTable, type TableRow, tableWords } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { once } from '../../../support/collections/lazy.js';
 import { count, plural } from '../../../support/text/count.js';

@@ -1,6 +1,6 @@
 import { type Column, roundColumns } from '../../../draw/model/grid.js';
-import type { ChainTable } from '../../../draw/table/chain-table.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
+import type { ChainTable } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { hides } from '../hidden-parts.js';

@@ -1,4 +1,4 @@
-import type { ChainTable } from '../../../draw/table/chain-table.js';
+import type { ChainTable } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import type { Work } from '../../../support/work.js';
 import { hasBlanks, withoutBlanks } from '../hidden-parts.js';

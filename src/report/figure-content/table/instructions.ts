@@ -1,4 +1,4 @@
-import type { ChainTable, TableCell, TableRow } from '../../../draw/table/chain-table.js';
+import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
 import { nameIn, textbookNameIn } from '../../../model/notation/parse.js';
 import { list } from '../../../support/text/list.js';
 import { hides } from '../hidden-parts.js';

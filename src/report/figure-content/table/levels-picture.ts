@@ -1,5 +1,5 @@
 import { decisionSentence } from '../../../draw/model/decision.js';
-import type { ProofTable } from '../../../draw/table/chain-table.js';
+import type { ProofTable } from '../../../draw/table/table.js';
 import type { Execution, Model } from '../../../kernel/index.js';
 import { formatExecution } from '../../../model/notation/notation.js';
 import {

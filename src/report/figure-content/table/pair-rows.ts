@@ -1,6 +1,6 @@
 import { MAX_MESSAGES } from '../../../draw/model/diagram.js';
 import { defaultZoom, type Viewport, viewportOf } from '../../../draw/model/viewport.js';
-import type { TableRow } from '../../../draw/table/chain-table.js';
+import type { TableRow } from '../../../draw/table/table.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { type Comparison, compare } from '../../../similarity/link/comparison.js';

@@ -1,5 +1,5 @@
-import type { ProofTable } from '../../../draw/table/chain-table.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
+import type { ProofTable } from '../../../draw/table/table.js';
 import type { Execution } from '../../../kernel/index.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';

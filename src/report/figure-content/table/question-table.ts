@@ -5,7 +5,7 @@ import {
   type TableCell,
   type TableRow,
   tableWords,
-} from '../../../draw/table/chain-table.js';
+} from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { compare } from '../../../similarity/link/comparison.js';
 import { itemAt } from '../../../support/collections/item-at.js';

@@ -1,7 +1,7 @@
 import { abridgedRun } from '../../../draw/model/abridged-run.js';
 import { decisionSentence } from '../../../draw/model/decision.js';
 import { type Picture, signOf, single } from '../../../draw/model/picture.js';
-import { type ChainTable, tableWords } from '../../../draw/table/chain-table.js';
+import { type ChainTable, tableWords } from '../../../draw/table/table.js';
 import { textbookNameOf } from '../../../model/notation/textbook-name.js';
 import type { Excerpt, NumberedStep } from '../../../similarity/chain/excerpt.js';
 import { count } from '../../../support/text/count.js';

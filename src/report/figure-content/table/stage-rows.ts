@@ -1,4 +1,4 @@
-import type { ChainTable, TableRow } from '../../../draw/table/chain-table.js';
+import type { ChainTable, TableRow } from '../../../draw/table/table.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { LazyList } from '../../../support/collections/lazy.js';

@@ -4,7 +4,7 @@ import {
   type TableWords,
   tableWords,
   wordlessRow,
-} from '../../../draw/table/chain-table.js';
+} from '../../../draw/table/table.js';
 import type { Model } from '../../../kernel/index.js';
 import { hasBlanks, hides, withBlanksSolved, withoutBlanks } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';

@@ -18,10 +18,10 @@ import { decisionNamesOption, firstOption } from '../../../commands/options/nami
 import { parseWholeNumber } from '../../../commands/options/number.js';
 import { reporterOption } from '../../../commands/options/output.js';
 import { withPicture } from '../../../commands/options/picture.js';
+import { PICTURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { isByzantine } from '../../../model/failures/adversary.js';
 import { ALGORITHM_FAILURES } from '../../../model/failures/failure-kinds.js';
-import { PICTURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import { groupedCount } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';

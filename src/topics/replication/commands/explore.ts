@@ -7,8 +7,8 @@ import { type NamingOptions, namingOf } from '../../../commands/options/figure-n
 import { reporterOption } from '../../../commands/options/output.js';
 import { withPicture } from '../../../commands/options/picture.js';
 import { formatOf } from '../../../commands/options/specs/output.js';
+import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Answer } from '../../../report/answer.js';
-import { FIGURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { jsonDocument } from '../../../support/text/json.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { startOf } from '../protocol/instance.js';

@@ -1,6 +1,6 @@
 import { option } from '../../../commands/framework/declare/option.js';
-import { assertDrawable } from '../../../commands/framework/output/drawable.js';
-import type { Drawable } from '../../../report/figure-content/render.js';
+import { assertDrawable } from '../../../commands/framework/output/figure-limits.js';
+import type { Drawable } from '../../../draw/output/drawable.js';
 import type { Recording } from '../protocol/run-recorder.js';
 import type { Account } from '../report/phases/phase-picture.js';
 import { type MessagesChoice, messagePicture } from '../report/picture.js';

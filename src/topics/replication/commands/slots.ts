@@ -2,10 +2,10 @@ import { CommandError, usageError } from '../../../commands/framework/command-er
 import type { OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { option } from '../../../commands/framework/declare/option.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
+import { framedText } from '../../../draw/output/render.js';
 import type { SlotHistory } from '../../../draw/slots/slot-history.js';
 import { slotText } from '../../../draw/slots/slot-text.js';
 import type { Answer } from '../../../report/answer.js';
-import { framedText } from '../../../report/figure-content/render.js';
 import { groupedCount, plural } from '../../../support/text/count.js';
 import { MAX_TABLES, slotTables } from '../report/slot-grid.js';
 import { slotColours } from '../report/story.js';

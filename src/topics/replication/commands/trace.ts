@@ -16,9 +16,9 @@ import { otherCommand } from '../../../commands/framework/input/other-command.js
 import { namingOf } from '../../../commands/options/figure-names.js';
 import { reporterOption } from '../../../commands/options/output.js';
 import { withPicture } from '../../../commands/options/picture.js';
+import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Answer } from '../../../report/answer.js';
 import { withWarnings } from '../../../report/answer.js';
-import { FIGURE_FORMATS } from '../../../report/figure-content/formats.js';
 import { toInvalid } from '../../../support/input/diagnostic.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { MessagesChoice } from '../report/picture.js';

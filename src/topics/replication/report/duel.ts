@@ -1,4 +1,5 @@
-import { type Drawable, render } from '../../../report/figure-content/render.js';
+import type { Drawable } from '../../../draw/output/drawable.js';
+import { render } from '../../../draw/output/render.js';
 import type { Recording } from '../protocol/run-recorder.js';
 import type { Lasso } from '../search/duel.js';
 import { deliveredOnly, replayToRun } from './picture.js';

@@ -1,8 +1,8 @@
 import { type Picture, single } from '../../../draw/model/picture.js';
+import { render } from '../../../draw/output/render.js';
 import type { PhaseDiagram } from '../../../draw/phases/phase-diagram.js';
 import { fates } from '../../../model/events/fates.js';
 import type { Event, Run } from '../../../model/events/run.js';
-import { render } from '../../../report/figure-content/render.js';
 import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
 import type { Cluster } from '../protocol/cluster.js';
 import { type Recording, recordActions } from '../protocol/run-recorder.js';

@@ -1,7 +1,7 @@
+import { render } from '../../../draw/output/render.js';
 import { failuresName } from '../../../model/failures/adversary.js';
 import { quotedNamed } from '../../../model/notation/notation.js';
 import { namesFor, valueNamesOf } from '../../../model/problem/describe.js';
-import { render } from '../../../report/figure-content/render.js';
 import { PLAIN } from '../../../report/style.js';
 import { CODES } from '../../../support/input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';

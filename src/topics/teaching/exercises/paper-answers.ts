@@ -1,4 +1,4 @@
-import { fitsBox, type TableCell } from '../../../draw/table/chain-table.js';
+import { fitsBox, type TableCell } from '../../../draw/table/table.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { crashRound } from '../../../model/failures/delivery.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';

@@ -1,4 +1,4 @@
-import type { ChainTable, TableCell, TableRow } from '../../../draw/table/chain-table.js';
+import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { relationTo } from '../../../report/figure-content/chain-links.js';
 import { failingIn } from '../../../report/figure-content/table/drawn-senders.js';

@@ -1,4 +1,4 @@
-import type { ChainTable } from '../../../draw/table/chain-table.js';
+import type { ChainTable } from '../../../draw/table/table.js';
 import type { Names } from '../../../support/text/names.js';
 import { sheetTable, stepCells } from '../exercises/step-tables.js';
 import type { SheetTexts } from '../texts/en.js';

@@ -5,7 +5,7 @@ import { METRICS } from '../../../draw/layout/metrics.js';
 import type { Picture } from '../../../draw/model/picture.js';
 import { svg } from '../../../draw/render/svg.js';
 import type { PictureTheme } from '../../../draw/render/svg-style.js';
-import { tableFigure } from '../../../draw/table/table-figure.js';
+import { layOutChain } from '../../../draw/table/table-figure.js';
 import type { SheetPicture } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 import { alternativeText } from './alternative-text.js';
@@ -54,7 +54,7 @@ export function sheetFigure(
   const description = alternativeText(picture, texts);
   if (picture.kind === 'chain-table') {
     const options = { width: TEXT_WIDTH, legend: hasLegend && texts.signs };
-    return { figure: tableFigure({ ...picture, description }, options), scale: 1 };
+    return { figure: layOutChain({ ...picture, description }, options), scale: 1 };
   }
   const natural = layOut({ ...picture, description }, TEXT_WIDTH / scale, texts.signs);
   return { figure: natural.figure, scale: natural.scale * scale };

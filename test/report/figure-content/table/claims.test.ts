@@ -4,15 +4,15 @@ import type { Figure } from '../../../../src/draw/layout/figure.js';
 import { Geometry } from '../../../../src/draw/layout/geometry.js';
 import { METRICS } from '../../../../src/draw/layout/metrics.js';
 import type { Arrow, Diagram } from '../../../../src/draw/model/diagram.js';
-import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/chain-table.js';
-import { proofFigure, tableFigure } from '../../../../src/draw/table/table-figure.js';
+import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/table.js';
+import { layOutChain, layOutProof } from '../../../../src/draw/table/table-figure.js';
 import { tableText } from '../../../../src/draw/table/table-text.js';
 import type { Execution, Model } from '../../../../src/kernel/index.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { textbookExecution } from '../../../../src/model/notation/textbook-name.js';
 import { ProofLevel } from '../../../../src/proof/levels/level.js';
 import { planOf } from '../../../../src/proof/plan/plan.js';
-import { chainFigure } from '../../../../src/report/figure-content/chain-figure.js';
+import { composeExcerpt } from '../../../../src/report/figure-content/compose-excerpt.js';
 import { asClaimed } from '../../../../src/report/figure-content/shown-links.js';
 import { argumentPicture } from '../../../../src/report/figure-content/table/argument-picture.js';
 import { chainTable } from '../../../../src/report/figure-content/table/chain-table.js';
@@ -182,14 +182,14 @@ const highlights = fc.option(fc.nat(1), { nil: undefined, freq: 2 });
 slowLaw([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: draws(2000) })(
   'every arrow, name, sign and band in any figure of executions, and on its slides, is true',
   ({ chain, arrangement }, highlight, width) => {
-    const table = runToEnd(chainFigure(chain, arrangement, { highlight }));
+    const table = runToEnd(composeExcerpt(chain, arrangement, { highlight }));
     expectTrueCells(table, chain);
     expectTrueCells(table.scenes?.() ?? table, chain);
     const distinct = table.rows.flatMap((row, i) => row.cells.slice(i === 0 ? 0 : 1));
     expect(distinct.map((it) => it.notation)).toEqual(
       chain.steps.map((it) => formatExecution(it.execution)),
     );
-    const figure = tableFigure(table, { width, legend: false });
+    const figure = layOutChain(table, { width, legend: false });
     expect(figure.width).toBeLessThan(width + 0.01);
     if (chain.steps.length > 1) expectBandsOnWitnesses(figure);
     expect(tableText(table, { ascii: true })).toMatch(/^(?:(?!.*<U\+)[ -~]{0,80}\n)+$/);
@@ -199,7 +199,7 @@ slowLaw([subjects, highlights, fc.integer({ min: 400, max: 900 })], { numRuns: d
 law([subjects, fc.integer({ min: 400, max: 900 })], { numRuns: draws(300) })(
   'a lost message ends at its receiver, unless an arrowhead is there, and lies along no other',
   ({ chain, arrangement }, width) => {
-    const { rows } = runToEnd(chainFigure(chain, arrangement, {}));
+    const { rows } = runToEnd(composeExcerpt(chain, arrangement, {}));
     for (const { diagram } of rows.flatMap((row) => row.cells)) {
       const geometry = new Geometry(diagram, { ...METRICS.compact, roundMin: width / 10 });
       const heads = diagram.arrows
@@ -259,7 +259,7 @@ function changedBetween({ n, rounds }: Model, a: Execution, b: Execution) {
 law([subjects], { numRuns: draws(3000) })(
   'a figure draws every message that its words name, and marks those that a link changes',
   ({ chain, arrangement }) => {
-    const table = runToEnd(chainFigure(chain, arrangement, {}));
+    const table = runToEnd(composeExcerpt(chain, arrangement, {}));
     const executions = new Map(
       chain.steps.map((it) => [formatExecution(it.execution), it.execution]),
     );
@@ -306,7 +306,7 @@ slowLaw(
   ({ chain, arrangement }, witness, options) => {
     const allValid = chain.steps.map((it) => ({ ...it, witness, isClaimed: true }));
     const [asked, other] = [chain.steps, allValid].map((steps) =>
-      runToEnd(chainFigure({ ...chain, steps }, arrangement, options)),
+      runToEnd(composeExcerpt({ ...chain, steps }, arrangement, options)),
     );
     const arrowsOf = ({ rows }: ChainTable) =>
       rows.map((row) => row.cells.map((it) => it.diagram.arrows));
@@ -383,7 +383,7 @@ slowTest.each([
     if (cell.step?.shown.match(/^(restore|undo)/))
       expect(drawnIn(cell, (it) => it.changed && it.fate === 'received')).not.toEqual([]);
   for (const width of [300, 460])
-    expectBandsOnWitnesses(proofFigure(table, { width, legend: false }));
+    expectBandsOnWitnesses(layOutProof(table, { width, legend: false }));
   const order = all.steps.map((it) => formatExecution(it.execution));
   const counted = table.rows.flatMap(({ label, cost, cells }) => {
     const claimed = /(\d) crash/.exec(`${label?.shown} ${cost?.shown}`)?.[1];
@@ -412,7 +412,7 @@ slowLaw([fc.nat(2), fc.nat(), fc.boolean()], { numRuns: draws(200) })(
     const link = whole.link(1n + (BigInt(number) % whole.links));
     const table = levelsPicture(link, { isTextbook: usesFormula && choice < 2 });
     expectTrueCells(table, all);
-    expectBandsOnWitnesses(proofFigure(table, { legend: false }));
+    expectBandsOnWitnesses(layOutProof(table, { legend: false }));
     expect(table.rows.map((it) => Number(/^uses (\d) crash/.exec(it.cost!.shown)![1]))).toEqual(
       link.path.slice(0, -1).map((it) => mostCrashes(all, Number(it.from), Number(it.to))),
     );

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ChainTable, TableCell, TableRow } from '../../../../src/draw/table/chain-table.js';
+import type { ChainTable, TableCell, TableRow } from '../../../../src/draw/table/table.js';
 import { rowsFor } from '../../../../src/draw/table/wrap-rows.js';
 import type { Execution, Model } from '../../../../src/kernel/index.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import { ProofLevel } from '../../../../src/proof/levels/level.js';
-import { chainFigure } from '../../../../src/report/figure-content/chain-figure.js';
+import { composeExcerpt } from '../../../../src/report/figure-content/compose-excerpt.js';
 import type { TableOptions } from '../../../../src/report/figure-content/table/planned-row.js';
 import { type Excerpt, excerpt } from '../../../../src/similarity/chain/excerpt.js';
 import { STRATEGIES } from '../../../../src/similarity/generate/strategy.js';
@@ -80,7 +80,7 @@ function blankIndicesOf({ steps }: Excerpt, positions: readonly number[]): Reado
 }
 
 function tableOf(chain: Excerpt, options: TableOptions = {}): ChainTable {
-  return runToEnd(chainFigure(chain, 'strip', options));
+  return runToEnd(composeExcerpt(chain, 'strip', options));
 }
 
 function messagesIn({ n, rounds }: Model): readonly (readonly [number, number, number])[] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { render } from '../../../../src/report/figure-content/render.js';
+import { render } from '../../../../src/draw/output/render.js';
 import { runPicture } from '../../../../src/topics/replication/report/picture.js';
 import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/search/schedule.js';
 import { launchBrowser } from '../../../browser.js';

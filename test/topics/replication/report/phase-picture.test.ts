@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { along } from '../../../../src/draw/layout/plane.js';
+import { render } from '../../../../src/draw/output/render.js';
 import type { PhaseDiagram } from '../../../../src/draw/phases/phase-diagram.js';
 import { phaseSlides } from '../../../../src/draw/phases/phase-figure.js';
 import { hasBox, PhaseGrid } from '../../../../src/draw/phases/phase-grid.js';
-import { render } from '../../../../src/report/figure-content/render.js';
 import { adoptionsIn } from '../../../../src/topics/replication/report/phases/adoptions.js';
 import { mergePhases } from '../../../../src/topics/replication/report/phases/merge-phases.js';
 import { phasePicture } from '../../../../src/topics/replication/report/phases/phase-picture.js';

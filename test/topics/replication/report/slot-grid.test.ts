@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { render } from '../../../../src/draw/output/render.js';
 import { slotFrames } from '../../../../src/draw/slots/slot-figure.js';
 import type { SlotHistory, SlotStep } from '../../../../src/draw/slots/slot-history.js';
-import { render } from '../../../../src/report/figure-content/render.js';
 import { Random } from '../../../../src/support/random.js';
 import { commandsOf } from '../../../../src/topics/replication/protocol/command.js';
 import { newServer, type Server } from '../../../../src/topics/replication/protocol/server.js';

@@ -8,15 +8,15 @@ import { highlightedProcess } from '../../../../commands/options/highlight.js';
 import type { ExecutionStyle, PictureSize } from '../../../../commands/options/picture.js';
 import { formatOf } from '../../../../commands/options/specs/output.js';
 import { proofAsJson } from '../../../../commands/proof/proof-json.js';
+import type { Drawable } from '../../../../draw/output/drawable.js';
+import type { PictureFormat } from '../../../../draw/output/formats.js';
 import { namesFor } from '../../../../model/problem/describe.js';
 import { namedWindows } from '../../../../proof/byzantine/construction.js';
 import { formatWindows } from '../../../../proof/byzantine/format.js';
 import { MAX_STRIP_LINKS } from '../../../../proof/levels/row-cuts.js';
 import type { Answer, Content } from '../../../../report/answer.js';
-import { chainFigure } from '../../../../report/figure-content/chain-figure.js';
-import type { PictureFormat } from '../../../../report/figure-content/formats.js';
+import { composeExcerpt } from '../../../../report/figure-content/compose-excerpt.js';
 import { lemmasOf } from '../../../../report/figure-content/lemma-outline.js';
-import type { Drawable } from '../../../../report/figure-content/render.js';
 import { length } from '../../../../similarity/chain/derivation.js';
 import { excerpt } from '../../../../similarity/chain/excerpt.js';
 import { inNames } from '../../../../similarity/chain/name.js';
@@ -115,7 +115,7 @@ function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable 
   if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation, names);
   const highlight = highlightedProcess(options, chain.model.n);
   return runToEnd(
-    chainFigure(excerpt(inNames(chain, names), 0n, links), 'strip', {
+    composeExcerpt(excerpt(inNames(chain, names), 0n, links), 'strip', {
       ...options,
       highlight,
       names,

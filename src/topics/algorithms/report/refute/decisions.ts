@@ -1,3 +1,4 @@
+import { render } from '../../../../draw/output/render.js';
 import type { Crash, Execution } from '../../../../kernel/model/execution.js';
 import type { Model } from '../../../../kernel/model/model.js';
 import { byzantineIn } from '../../../../model/failures/adversary.js';
@@ -5,7 +6,6 @@ import { lossAt, type SentMessage } from '../../../../model/failures/delivery.js
 import { isFault } from '../../../../model/failures/omissions.js';
 import { briefExecution } from '../../../../model/notation/notation.js';
 import { namesFor } from '../../../../model/problem/describe.js';
-import { render } from '../../../../report/figure-content/render.js';
 import type { Style } from '../../../../report/style.js';
 import { type Cell, columns } from '../../../../report/table.js';
 import { omittingText } from '../../../../similarity/link/explain-difference.js';

@@ -1,7 +1,7 @@
 import { basename, dirname, extname, join } from 'node:path';
 import type { Reply } from '../../../../commands/framework/declare/declaration.js';
 import type { Files } from '../../../../commands/framework/host/files.js';
-import { render } from '../../../../report/figure-content/render.js';
+import { render } from '../../../../draw/output/render.js';
 import { html } from '../../print/html.js';
 import { latex } from '../../print/latex.js';
 import { fenced, markdown } from '../../print/markdown.js';

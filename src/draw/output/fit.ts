@@ -1,6 +1,6 @@
-import type { Figure, Item } from '../../draw/layout/figure.js';
-import { type FigureRow, rowsOf } from '../../draw/layout/pages.js';
-import { UNIT } from '../../draw/render/tikz.js';
+import type { Figure, Item } from '../layout/figure.js';
+import { type FigureRow, rowsOf } from '../layout/pages.js';
+import { UNIT } from '../render/tikz.js';
 
 /** The size in points below which printed text is hard to read. Indices may be smaller. */
 export const LEGIBLE_TEXT = 7;

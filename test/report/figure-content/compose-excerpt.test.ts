@@ -3,17 +3,17 @@ import { expect, test } from 'vitest';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import type { Diagram } from '../../../src/draw/model/diagram.js';
 import { type PictureCell, single } from '../../../src/draw/model/picture.js';
+import { fitFigure } from '../../../src/draw/output/fit.js';
 import { UNIT } from '../../../src/draw/render/tikz.js';
-import type { ChainTable } from '../../../src/draw/table/chain-table.js';
-import { tableFigure } from '../../../src/draw/table/table-figure.js';
+import type { ChainTable } from '../../../src/draw/table/table.js';
+import { layOutChain } from '../../../src/draw/table/table-figure.js';
 import { tableText } from '../../../src/draw/table/table-text.js';
 import { wrapRows } from '../../../src/draw/table/wrap-rows.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { unfold } from '../../../src/model/events/unfold.js';
 import { chainAnimation } from '../../../src/report/figure-content/chain-animation.js';
-import { chainFigure } from '../../../src/report/figure-content/chain-figure.js';
-import { fitFigure } from '../../../src/report/figure-content/fit.js';
+import { composeExcerpt } from '../../../src/report/figure-content/compose-excerpt.js';
 import { chainTable } from '../../../src/report/figure-content/table/chain-table.js';
 import type { TableOptions } from '../../../src/report/figure-content/table/planned-row.js';
 import type { Excerpt } from '../../../src/similarity/chain/excerpt.js';
@@ -72,7 +72,7 @@ const excerpts = fc.integer({ min: 3, max: 5 }).chain((n) => {
 });
 
 const tableOf = (excerpt: Excerpt, options: TableOptions = {}) =>
-  runToEnd(chainFigure(excerpt, 'strip', options));
+  runToEnd(composeExcerpt(excerpt, 'strip', options));
 
 /** All that an execution of one round consists of. */
 function factsOf(execution: Execution) {
@@ -177,7 +177,7 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, 
   const blankIndices = new Set(picks.map((it) => excerpt.steps[it % excerpt.steps.length]!.index));
   const question = runToEnd(chainTable(excerpt, { blankIndices, blankWitnesses: true }));
   const framesOf = (table: ChainTable) =>
-    placed(tableFigure(table, { width }).items).filter((it) => it.role === 'edge');
+    placed(layOutChain(table, { width }).items).filter((it) => it.role === 'edge');
   expect(framesOf(question)).toEqual(framesOf(tableOf(excerpt)));
   expect(question.rows.flatMap((row) => row.cells.filter((it) => it.step?.shown))).toEqual([]);
   const isBlank = ({ diagram }: PictureCell) => diagram.rows[0]!.value === '';
@@ -205,7 +205,7 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
     const question = tableOf(excerpt, { blankIndices, blankWitnesses: true });
     const solution = tableOf(excerpt, { blankIndices, blankWitnesses: true, solution: true });
     const framesOf = (table: ChainTable) =>
-      placed(tableFigure(table, { width }).items).filter(
+      placed(layOutChain(table, { width }).items).filter(
         ({ role }) => role === 'edge' || role === 'decide',
       );
 
@@ -265,7 +265,7 @@ slowLaw([anExecution(MODEL), anExecution(MODEL), fc.option(fc.nat(3), { nil: und
     const isFaulty = [a, b].some((it) => it.crashes.some(({ process }) => process === witness));
     for (const caption of [
       tableOf(excerpt).lead.join(),
-      runToEnd(chainFigure(excerpt, 'link', {})).rows[0]!.remark!.shown,
+      runToEnd(composeExcerpt(excerpt, 'link', {})).rows[0]!.remark!.shown,
       chainAnimation(excerpt, {}).scenes[0]!.row.remark!.shown,
     ]) {
       expect(caption).toMatch(
@@ -307,7 +307,7 @@ test.each([
     const table = tableOf(excerptOf(chain, 0n, BigInt(n * (2 * n - 1))));
     const room = { width: 345 / UNIT, height: 598 / UNIT, scale: 1 };
     const { figure, scale, textSize, rows } = fitFigure(
-      (width) => tableFigure(table, { width }),
+      (width) => layOutChain(table, { width }),
       room,
     );
     expect(rows).toHaveLength(n);
@@ -348,7 +348,7 @@ slowLaw([fc.integer({ min: 3, max: 14 }), fc.integer({ min: 40, max: 100 })], {
   const table = tableOf(excerptOf(textbook({ n, f: 1 }), 0n, 3n), { messages: 'all' });
   const lines = tableText(table, { width }).split('\n');
   expect(lines.filter((it) => it.length > width)).toEqual([]);
-  expect(tableFigure(table, { width: 6 * width }).width).toBeLessThan(6 * width + 0.01);
+  expect(layOutChain(table, { width: 6 * width }).width).toBeLessThan(6 * width + 0.01);
 });
 
 test('a band ends where its witness decides, because the views may differ afterwards', () => {
@@ -367,7 +367,7 @@ test('all lines of a table start at the same place, whatever the inputs are call
   const names = { ...DEFAULT_NAMES, values: ['no', 'certainly'] };
   const options = { names, blankIndices: new Set([0n]) };
   const table = tableOf(excerptOf(textbook({ n: 3, f: 1 }), 0n, 5n), options);
-  const starts = placed(tableFigure(table, { legend: false }).items).flatMap((it) =>
+  const starts = placed(layOutChain(table, { legend: false }).items).flatMap((it) =>
     it.kind === 'line' && it.role === 'process' ? it.from.x : [],
   );
   expect(new Set(starts).size).toBe(1);

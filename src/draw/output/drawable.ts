@@ -1,37 +1,34 @@
-import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
-import { graphFigure } from '../../draw/graph/graph-figure.js';
-import { graphSlides } from '../../draw/graph/graph-slides.js';
-import type { Figure, Room } from '../../draw/layout/figure.js';
-import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-picture.js';
-import { overview } from '../../draw/layout/overview.js';
-import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
-import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
-import type { DrawnOutline } from '../../draw/model/outline.js';
-import type { Picture } from '../../draw/model/picture.js';
-import { withCaption } from '../../draw/model/picture.js';
-import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
-import { phaseFigure, phaseSlides } from '../../draw/phases/phase-figure.js';
-import { phaseText } from '../../draw/phases/phase-text.js';
-import { mermaid, mermaidOutline, mermaidRing } from '../../draw/render/mermaid.js';
-import { text, textOutline, textRing } from '../../draw/render/text.js';
-import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
-import type { SlotTables } from '../../draw/slots/slot-tables.js';
-import { slotText } from '../../draw/slots/slot-text.js';
-import {
-  type ChainTable,
-  type ProofTable,
-  withTableCaption,
-} from '../../draw/table/chain-table.js';
-import { proofFigure, tableFigure } from '../../draw/table/table-figure.js';
-import { tableMermaid } from '../../draw/table/table-mermaid.js';
-import { tablePicture } from '../../draw/table/table-picture.js';
-import { chainSlides, tableSlides } from '../../draw/table/table-slides.js';
-import { tableText } from '../../draw/table/table-text.js';
-import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
-import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
-import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
+import type { DrawnGraph } from '../graph/drawn-graph.js';
+import { graphFigure } from '../graph/graph-figure.js';
+import { graphSlides } from '../graph/graph-slides.js';
+import type { Figure, Room } from '../layout/figure.js';
+import { layOutPicture, type SheetOptions } from '../layout/lay-out-picture.js';
+import { overview } from '../layout/overview.js';
+import { ringFigure, ringSlides } from '../layout/ring-figure.js';
+import { outlineSlides, pictureSlides } from '../layout/slides.js';
+import type { DrawnOutline } from '../model/outline.js';
+import type { Picture } from '../model/picture.js';
+import { withCaption } from '../model/picture.js';
+import type { Ring } from '../model/ring.js';
+import type { PhaseDiagram } from '../phases/phase-diagram.js';
+import { phaseFigure, phaseSlides } from '../phases/phase-figure.js';
+import { phaseText } from '../phases/phase-text.js';
+import { mermaid, mermaidOutline, mermaidRing } from '../render/mermaid.js';
+import { text, textOutline, textRing } from '../render/text.js';
+import { slotFigure, slotFrames } from '../slots/slot-figure.js';
+import type { SlotTables } from '../slots/slot-tables.js';
+import { slotText } from '../slots/slot-text.js';
+import { type ChainTable, type ProofTable, withTableCaption } from '../table/table.js';
+import { layOutChain, layOutProof } from '../table/table-figure.js';
+import { tableMermaid } from '../table/table-mermaid.js';
+import { tablePicture } from '../table/table-picture.js';
+import { chainSlides, tableSlides } from '../table/table-slides.js';
+import { tableText } from '../table/table-text.js';
+import type { ConfigurationTree } from '../tree/configuration-tree.js';
+import { treeFigure, treeSlides } from '../tree/tree-figure.js';
+import { treeMermaid, treeText } from '../tree/tree-text.js';
 
-/** Everything that can be drawn. `FIGURE_KINDS` has a row for each member. */
+/** A figure's content, without coordinates. `FIGURE_KINDS` has a row for each member. */
 export type Drawable =
   | Picture
   | ChainTable
@@ -78,7 +75,7 @@ export interface FigureKind<T = Drawable> {
   withCaption?(drawn: T, caption: string): T;
   text?(drawn: T, style: RenderStyle): string;
   mermaid?(drawn: T): string;
-  figure(drawn: T, style: RenderStyle): Figure;
+  layOut(drawn: T, style: RenderStyle): Figure;
   slides(drawn: T, room: Room, style: RenderStyle): readonly Figure[];
 }
 
@@ -103,7 +100,7 @@ const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   withoutCaption: withTableCaption,
   text: tableText,
   mermaid: tableMermaid,
-  figure: (it, { width, legendWords }) => proofFigure(it, { width, legend: legendWords }),
+  layOut: (it, { width, legendWords }) => layOutProof(it, { width, legend: legendWords }),
   slides: (it, room, { legend }) => tableSlides(it, room, legend),
 };
 
@@ -120,7 +117,7 @@ export const FIGURE_KINDS: {
     withCaption,
     text,
     mermaid,
-    figure: (it, { width, legendWords }) => layOutPicture(it, { width, legend: legendWords }),
+    layOut: (it, { width, legendWords }) => layOutPicture(it, { width, legend: legendWords }),
     slides: (it, room, { legendWords }) => pictureSlides(it, room, legendWords),
   },
   'chain-table': {
@@ -138,7 +135,7 @@ export const FIGURE_KINDS: {
     withCaption: withTableCaption,
     text: tableText,
     mermaid: (it) => mermaid(tablePicture(it)),
-    figure: (it, { width, legendWords }) => tableFigure(it, { width, legend: legendWords }),
+    layOut: (it, { width, legendWords }) => layOutChain(it, { width, legend: legendWords }),
     slides: (it, room, { legend }) => chainSlides(it, room, legend),
   },
   outline: {
@@ -146,7 +143,7 @@ export const FIGURE_KINDS: {
     options: NAMES,
     text: textOutline,
     mermaid: mermaidOutline,
-    figure: overview,
+    layOut: overview,
     slides: outlineSlides,
   },
   ring: {
@@ -158,7 +155,7 @@ export const FIGURE_KINDS: {
     }),
     text: (it, { ascii }) => textRing(it, { ascii }),
     mermaid: mermaidRing,
-    figure: (it, { width }) => ringFigure(it, width),
+    layOut: (it, { width }) => ringFigure(it, width),
     slides: (it, { width }) => ringSlides(it, width),
   },
   tree: {
@@ -168,21 +165,21 @@ export const FIGURE_KINDS: {
     text: (it, { ascii }) => treeText(it, ascii),
     mermaid: treeMermaid,
     // The caption is also the tree's legend.
-    figure: (it, { width, legend }) => treeFigure(legend ? it : { ...it, caption: '' }, width),
+    layOut: (it, { width, legend }) => treeFigure(legend ? it : { ...it, caption: '' }, width),
     slides: (it, room, { legend }) => treeSlides(legend ? it : { ...it, caption: '' }, room),
   },
   graph: {
     noun: 'a similarity graph',
     options: [...NAMES, '--no-caption', '--no-legend'],
     withoutCaption: (it) => ({ ...it, caption: '' }),
-    figure: graphFigure,
+    layOut: graphFigure,
     slides: (it, room, { legend }) => graphSlides(it, room, legend),
   },
   'slot-tables': {
     noun: 'slot tables',
     options: PROCESS_NAMES,
     text: slotText,
-    figure: (it, { width }) => slotFigure(it, width),
+    layOut: (it, { width }) => slotFigure(it, width),
     slides: (it, { width, height }) =>
       slotFrames(it, SLOTS_WIDTH_FACTOR * width, SLOTS_WIDTH_FACTOR * height),
   },
@@ -192,7 +189,7 @@ export const FIGURE_KINDS: {
     showsTitle: () => true,
     withoutCaption: (it) => ({ ...it, caption: undefined }),
     text: phaseText,
-    figure: phaseFigure,
+    layOut: phaseFigure,
     slides: (it, room, { legend }) => phaseSlides(it, room, legend),
   },
   levels: { ...PROOF_TABLE, noun: 'the levels of a proof' },

@@ -1,4 +1,4 @@
-import type { ChainTable } from '../../draw/table/chain-table.js';
+import type { ChainTable } from '../../draw/table/table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Work } from '../../support/work.js';
 import { asksSimilarity, hasBlanks, hides } from './hidden-parts.js';
@@ -11,8 +11,8 @@ import { executionTable, linkTable, similarityQuestion } from './table/small-tab
 /** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
 export type Arrangement = 'single' | 'link' | 'strip';
 
-/** The figure of an excerpt. It yields the number of executions drawn so far. */
-export function* chainFigure(
+/** Composes the table of an excerpt. It yields the number of executions that are done. */
+export function* composeExcerpt(
   excerpt: Excerpt,
   arrangement: Arrangement,
   options: TableOptions,

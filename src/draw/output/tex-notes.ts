@@ -1,8 +1,8 @@
-import { codePoint } from '../../draw/model/label.js';
-import { missingAccents, missingCharacters } from '../../draw/render/tex.js';
-import { UNIT } from '../../draw/render/tikz.js';
 import { plural } from '../../support/text/count.js';
 import { list } from '../../support/text/list.js';
+import { codePoint } from '../model/label.js';
+import { missingAccents, missingCharacters } from '../render/tex.js';
+import { UNIT } from '../render/tikz.js';
 import { type FittedFigure, LEGIBLE_TEXT } from './fit.js';
 import { shareOf } from './width.js';
 

@@ -1,7 +1,7 @@
+import type { Drawable } from '../../draw/output/drawable.js';
 import type { Plan } from '../../proof/plan/plan.js';
 import type { Facts } from '../../report/answer.js';
-import type { Arrangement } from '../../report/figure-content/chain-figure.js';
-import type { Drawable } from '../../report/figure-content/drawable.js';
+import type { Arrangement } from '../../report/figure-content/compose-excerpt.js';
 import type { DrawnStatements } from '../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
@@ -14,11 +14,11 @@ import type {
   FileSubject,
 } from './subjects/subject.js';
 
-/** The figure that `chooseFigure` has chosen, with everything needed to draw it. */
+/** The figure that `chooseFigure` has chosen, with everything needed to compose it. */
 export type ChosenFigure = (
-  | TableFigure
-  | SummaryFigure
-  | OutlineFigure
+  | ChosenTable
+  | ChosenSummary
+  | ChosenOutline
   | { readonly kind: 'ends' | 'animation'; readonly subject: ExcerptSubject }
   | { readonly kind: 'levels'; readonly subject: ComputedSubject }
   | { readonly kind: 'false-step'; readonly subject: FaultySubject }
@@ -28,7 +28,7 @@ export type ChosenFigure = (
 };
 
 /** Consecutive executions: a single one, a pair to compare, or a row. */
-export interface TableFigure {
+export interface ChosenTable {
   readonly kind: 'table';
   readonly subject: ExcerptSubject;
   readonly arrangement: Arrangement;
@@ -37,7 +37,7 @@ export interface TableFigure {
 }
 
 /** A long proof with its repetitions left out. */
-export interface SummaryFigure {
+export interface ChosenSummary {
   readonly kind: 'summary';
   readonly subject: ComputedSubject | FileSubject;
   readonly chain: Chain;
@@ -47,7 +47,7 @@ export interface SummaryFigure {
 }
 
 /** The parts of a chain with their numbers of links. */
-export interface OutlineFigure {
+export interface ChosenOutline {
   readonly kind: 'outline';
   readonly subject: ComputedSubject | FileSubject;
   /** The links of a file are grouped into levels only when they are drawn. */
@@ -55,8 +55,8 @@ export interface OutlineFigure {
   readonly annotations: Annotations;
 }
 
-/** What drawing a figure returns. Only an animation is already rendered. */
-export type Drawn = ({ readonly picture: Drawable } | { readonly svg: string }) & {
+/** The content of a figure, with its notes. Only an animation is already rendered. */
+export type Composition = ({ readonly picture: Drawable } | { readonly svg: string }) & {
   /** What a scenario records. */
   readonly facts: () => Facts;
   /** Printed before the figure, such as a note on an invalid link. */

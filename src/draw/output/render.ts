@@ -1,30 +1,32 @@
-import { captioned, captionedSlides } from '../../draw/layout/caption.js';
-import { forCopier } from '../../draw/layout/copier.js';
-import type { Figure, Room } from '../../draw/layout/figure.js';
-import type { SheetOptions } from '../../draw/layout/lay-out-picture.js';
-import { titled } from '../../draw/layout/title.js';
-import { beamer } from '../../draw/render/beamer.js';
-import { flowchartCaption, mermaidTitle } from '../../draw/render/mermaid.js';
-import { type TextOptions, textTitle } from '../../draw/render/text.js';
-import { type Drawable, type FigureKind, kindOf, type RenderStyle } from './drawable.js';
+import { captioned, captionedSlides } from '../layout/caption.js';
+import { forCopier } from '../layout/copier.js';
+import type { Figure, Room } from '../layout/figure.js';
+import type { SheetOptions } from '../layout/lay-out-picture.js';
+import { titled } from '../layout/title.js';
+import { beamer } from '../render/beamer.js';
+import { flowchartCaption, mermaidTitle } from '../render/mermaid.js';
+import { type TextOptions, textTitle } from '../render/text.js';
+import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
 import type { PictureFormat } from './formats.js';
-import { type HidingOptions, isForCopier } from './hidden-parts.js';
 import { type ScalingOptions, scaledSvg, scaledTikz } from './scaled-figure.js';
 import { characterNotes } from './tex-notes.js';
 
 /** How to render a figure. PNG and PDF are rendered as SVG here, and converted later. */
-export interface Rendering extends ScalingOptions, HidingOptions {
+export interface Rendering extends ScalingOptions {
   readonly format: PictureFormat;
   readonly legend?: SheetOptions['legend'];
   /** Replaces the title, and shows it above the figure. An empty title shows none. */
   readonly title?: string | undefined;
   /** Replaces the caption. `false` omits the caption and the notes. */
   readonly caption?: string | false | undefined;
+  /** Whether to use black lines, which survive a photocopy. */
+  readonly isForCopier?: boolean | undefined;
 }
 
-export type { Drawable };
-
-/** Renders a figure in any format for which its kind has a renderer (see `drawable.ts`). */
+/**
+ * Runs the last two stages of a figure: it lays out a `Drawable` as a `Figure`, and exports that.
+ * Text and Mermaid need no coordinates, so they are exported straight from the `Drawable`.
+ */
 export function render(drawable: Drawable, rendering: Rendering): string {
   const { format, note } = rendering;
   const frame = framed(versionFor(format, drawable), rendering);
@@ -78,8 +80,7 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
   const { format, legend } = rendering;
   const kind = kindOf(frame.body);
   const style = { ascii: format === 'ascii', legend: legend !== false, legendWords: legend };
-  const layOut = (width?: number) =>
-    inked(layOutFrame(frame, { ...style, width }), kind, rendering);
+  const layOut = (width?: number) => inked(layOutFrame(frame, { ...style, width }), rendering);
 
   switch (format) {
     case 'text':
@@ -138,7 +139,7 @@ function renderSlides(
 ): string {
   const bare = (room: Room) => kindOf(body).slides(body, room, style);
   const slides = caption ? (room: Room) => captionedSlides(bare, caption, room) : bare;
-  const layOut = (room: Room) => slides(room).map((slide) => inked(slide, kindOf(body), rendering));
+  const layOut = (room: Room) => slides(room).map((slide) => inked(slide, rendering));
   return beamer(title, layOut, { ...rendering, width: slideWidth(rendering) });
 }
 
@@ -150,15 +151,12 @@ function slideWidth({ width }: Rendering): number | string | undefined {
   return width?.kind === 'length' ? width.points : undefined;
 }
 
-/** Gives an exercise black lines, whatever its kind of figure. */
-function inked(figure: Figure, { options }: FigureKind, rendering: Rendering): Figure {
-  // The user is told if `--blank` has no effect on a kind of figure, so it must have none.
-  const hiding = options.includes('--blank') ? rendering : { ...rendering, blank: undefined };
-  return isForCopier(hiding, rendering.theme) ? forCopier(figure) : figure;
+function inked(figure: Figure, { isForCopier }: Rendering): Figure {
+  return isForCopier ? forCopier(figure) : figure;
 }
 
 function layOutFrame({ body, title, caption }: Frame, style: RenderStyle): Figure {
-  const bare = kindOf(body).figure(body, style);
+  const bare = kindOf(body).layOut(body, style);
   const figure = caption ? captioned(bare, caption, style.width) : bare;
   return title ? titled(figure, title, style.width) : figure;
 }

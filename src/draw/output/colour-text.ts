@@ -1,7 +1,10 @@
-import type { Meaning, Style } from '../style.js';
+type Meaning = 'warning' | 'hint' | 'bad' | 'faint';
+
+/** Gives a text the colour that stands for a meaning. */
+type Colours = Readonly<Record<Meaning, (text: string) => string>>;
 
 /** The symbols that carry meaning in a text diagram, each with its colour. */
-const SYMBOLS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
+const SYMBOLS: readonly (readonly [RegExp, Meaning])[] = [
   [/[*†+](?= |[─━◦│╞]|$)/gmu, 'warning'],
   [/[═╞╡━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
   [/(?<![\p{L}\p{N}])ø(?![\p{L}\p{N}])|(?<=[─━●])X|\bX(?= crash\b)/gu, 'bad'],
@@ -9,9 +12,9 @@ const SYMBOLS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
 ];
 
 /** Colours a text diagram. The legend uses the same symbols, so it gets the same colours. */
-export function colourText(text: string, style: Style): string {
+export function colourText(text: string, colours: Colours): string {
   return SYMBOLS.reduce(
-    (coloured, [symbol, meaning]) => coloured.replace(symbol, (found) => style[meaning](found)),
+    (coloured, [symbol, meaning]) => coloured.replace(symbol, (found) => colours[meaning](found)),
     text,
   );
 }

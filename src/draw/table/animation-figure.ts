@@ -1,55 +1,17 @@
-import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import type { AnimatedFigure, TimedLayer } from '../layout/animated-figure.js';
 import { space, stack } from '../layout/arrange.js';
-import type { Block, Figure, Item, Point } from '../layout/figure.js';
+import type { Block, Point } from '../layout/figure.js';
 import { box, group, text } from '../layout/items.js';
 import { disc, dot } from '../layout/symbols.js';
 import { titleBlock } from '../layout/title.js';
 import { measure } from '../model/label.js';
-import { sentenceOf, type TableRow } from './chain-table.js';
+import type { ChainAnimation } from './animation-scenes.js';
+import { rowBlocks } from './row-blocks.js';
+import { sentenceOf } from './table.js';
 import { tableGrid, USUAL } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
 import { paragraph } from './table-prose.js';
-import { rowBlocks } from './table-row.js';
 import { wrapRows } from './wrap-rows.js';
-
-/** A chain as a sequence of scenes, each of which shows two of its executions. */
-export interface ChainAnimation {
-  readonly title: string;
-  /** Whether the title is shown above the animation. */
-  readonly showsTitle?: boolean | undefined;
-  readonly description: string;
-  readonly scenes: readonly AnimationScene[];
-  /** What the diagrams leave out. */
-  readonly notes: readonly string[];
-  /** The forced decision in each execution. */
-  readonly decisions: readonly (ForcedDecision<string> | undefined)[];
-}
-
-export interface AnimationScene {
-  /** The two executions, whose remark is the scene's caption. */
-  readonly row: TableRow;
-  /** The positions of the two executions in the chain. */
-  readonly shown: readonly [number, number];
-  /** The position of the last execution that the argument has reached. */
-  readonly reached: number;
-  readonly seconds: number;
-}
-
-/** A figure whose own items are always visible, with layers that come and go. */
-export interface AnimatedFigure extends Figure {
-  /** The duration of each frame. */
-  readonly seconds: readonly number[];
-  readonly layers: readonly TimedLayer[];
-}
-
-/** Items that are visible from frame `from` up to, but not including, frame `to`. */
-export interface TimedLayer {
-  readonly items: readonly Item[];
-  readonly from: number;
-  readonly to: number;
-  /** How far to the right the items start before they slide into place. */
-  readonly slide?: number | undefined;
-}
 
 const [MARGIN, GAP] = [16, 8];
 const STYLE = {

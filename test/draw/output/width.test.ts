@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseWidth, pixels } from '../../../src/report/figure-content/width.js';
+import { parseWidth, pixels } from '../../../src/draw/output/width.js';
 
 test.each([
   ['560', { kind: 'plain', value: 560 }],

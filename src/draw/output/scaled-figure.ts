@@ -1,8 +1,8 @@
-import type { Figure } from '../../draw/layout/figure.js';
-import { pagesOf, unbrokenParts } from '../../draw/layout/pages.js';
-import { svg } from '../../draw/render/svg.js';
-import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { tikz, tikzColumn, tikzPages, UNIT } from '../../draw/render/tikz.js';
+import type { Figure } from '../layout/figure.js';
+import { pagesOf, unbrokenParts } from '../layout/pages.js';
+import { svg } from '../render/svg.js';
+import type { PictureTheme } from '../render/svg-style.js';
+import { tikz, tikzColumn, tikzPages, UNIT } from '../render/tikz.js';
 import type { FigureKind } from './drawable.js';
 import {
   type FigureRoom,
