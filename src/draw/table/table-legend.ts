@@ -16,7 +16,7 @@ import type { TableGrid } from './table-grid.js';
 /** The symbols that these rows use, or nothing if there is no legend. */
 export function legendBlocks(
   rows: readonly TableRow[],
-  { width, proseFont, isForPen }: TableGrid,
+  { width, proseFont, medium }: TableGrid,
   legend: SheetOptions['legend'],
 ): readonly Block[] {
   if (legend === false) return [];
@@ -29,8 +29,7 @@ export function legendBlocks(
     ...(isView && { message: '' }),
     ...(legend === true ? {} : legend),
   };
-  // Where students fill in inputs, the legend's empty circle would look like a blank.
-  const inputs = isForPen ? digitEntries(diagrams, words['input'] ?? 'input') : [];
+  const inputs = medium.listsDigits ? digitEntries(diagrams, words['input'] ?? 'input') : [];
   const otherWords = inputs.length > 0 ? { ...words, input: '' } : words;
   const entries = [...inputs, ...legendOf(diagrams, otherWords, signsBetween(cells))];
   const widthOf = (words: string, size: number): number => proseWidth(words, size) + size / 4;

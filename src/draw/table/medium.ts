@@ -1,0 +1,36 @@
+/** Whether a table is only read, or is filled in by hand. Lengths are in pixels before zooming. */
+export interface Medium {
+  /** Large cells have lines so far apart that this many distances make up the width of the text. */
+  readonly rowsPerWidth: number;
+  /** The least distance between the lines of large cells. */
+  readonly minRow: number;
+  /** The maximum width of a ∼ together with the box for its witness. */
+  readonly blankWidth: { readonly usual: number; readonly wrapped: number };
+  /** The height of that box and the font size of its ∼. By default, they follow the titles. */
+  readonly blankSize?: { readonly height: number; readonly relation: number };
+  /** Whether the legend shows inputs as digits, because an empty circle would look like a blank. */
+  readonly listsDigits: boolean;
+  /** Whether a table without words still says "round", which a worksheet has in its language. */
+  readonly keepsRoundWord: boolean;
+}
+
+export const FOR_READING: Medium = {
+  rowsPerWidth: 21,
+  minRow: 0,
+  blankWidth: { usual: 42, wrapped: 42 },
+  listsDigits: false,
+  keepsRoundWord: false,
+};
+
+/** Lines are 6 mm apart, and a witness gets a box of 16 by 7 mm, or 13 mm if the row wraps. */
+export const FOR_PEN: Medium = {
+  rowsPerWidth: 22.5,
+  minRow: 20.5,
+  blankWidth: { usual: 69, wrapped: 59 },
+  blankSize: { height: 30, relation: 17 },
+  listsDigits: true,
+  keepsRoundWord: true,
+};
+
+/** A little more room makes the blank of a question with four processes 27 mm high. */
+export const FOR_QUESTION: Medium = { ...FOR_PEN, minRow: 21 };
