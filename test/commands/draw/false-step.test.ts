@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { draw } from '../../src/index.js';
-import { sameview } from '../app/cli/sameview.js';
+import { draw } from '../../../src/index.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 const chain = (text: string) => `sameview/chain 1\n${text}\n`;
 const EARLY_INPUT = chain('n=4 f=1\nα_j^i ~ β_j^i');

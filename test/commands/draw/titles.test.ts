@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { labelParts } from '../../src/draw/model/label.js';
-import { sameview } from '../app/cli/sameview.js';
-import { sharedFolder, writerIn } from '../folder.js';
+import { labelParts } from '../../../src/draw/model/label.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { sharedFolder, writerIn } from '../../folder.js';
 
 const write = writerIn(sharedFolder());
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
-import { slowTest } from '../law.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const drawn = async (line: string, stdin = '') =>
   (await sameview(`draw ${line}`, { stdin })).stdout;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseArgument } from '../../src/commands/options/execution.js';
-import { Walk } from '../../src/similarity/chain/chain.js';
-import { findMilestone } from '../../src/similarity/chain/find-milestone.js';
-import { crashChain } from '../../src/similarity/generate/crash-chain.js';
-import { sameview } from '../app/cli/sameview.js';
+import { parseArgument } from '../../../src/commands/options/execution.js';
+import { Walk } from '../../../src/similarity/chain/chain.js';
+import { findMilestone } from '../../../src/similarity/chain/find-milestone.js';
+import { crashChain } from '../../../src/similarity/generate/crash-chain.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(
   'every execution name, such as α^1, in the chain for %o resolves to that execution',

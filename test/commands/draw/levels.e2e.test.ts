@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 const levels = async (line: string, stdin = '') =>
   (await sameview(`draw --levels ${line}`, { stdin })).stdout;

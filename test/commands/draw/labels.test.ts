@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
-import { draws, law, slowLaw } from '../law.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { draws, law, slowLaw } from '../../law.js';
 
 /* An author's label is drawn as it is, and a comment that `generate` has written is not a label. */
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
-import { sharedFolder, writerIn } from '../folder.js';
-import { draws, slowLaw, slowTest } from '../law.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { sharedFolder, writerIn } from '../../folder.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 
 const write = writerIn(sharedFolder());
 

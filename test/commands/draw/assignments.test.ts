@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
-import { sharedFolder, writerIn } from '../folder.js';
-import { slowTest } from '../law.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { sharedFolder, writerIn } from '../../folder.js';
+import { slowTest } from '../../law.js';
 
 const write = writerIn(sharedFolder());
 const drawn = async (line: string) => (await sameview(`draw ${line} --width 300`)).stdout;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { shellHost } from '../../src/app/cli/node-host.js';
-import { respond } from '../../src/app/program/respond.js';
-import { sameview } from '../app/cli/sameview.js';
-import { testIo } from '../io.js';
+import { shellHost } from '../../../src/app/cli/node-host.js';
+import { respond } from '../../../src/app/program/respond.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { testIo } from '../../io.js';
 
 const draw = (line: string, stdin: string | AsyncIterable<Uint8Array> = '') =>
   sameview(`draw ${line}`, { stdin });

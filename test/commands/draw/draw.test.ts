@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
-import { sharedFolder } from '../folder.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { sharedFolder } from '../../folder.js';
 
 const folder = sharedFolder();
 

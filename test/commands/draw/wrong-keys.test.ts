@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { sameview } from '../../src/app/cli/index.js';
-import { formatExecution, textbook } from '../../src/index.js';
-import { draws, law } from '../law.js';
+import { sameview } from '../../../src/app/cli/index.js';
+import { formatExecution, textbook } from '../../../src/index.js';
+import { draws, law } from '../../law.js';
 
 const PROOF = [...textbook({ n: 4, f: 1, rounds: 1 })].map(({ execution }) =>
   formatExecution(execution),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
-import { sharedFolder } from '../folder.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { sharedFolder } from '../../folder.js';
 
 const folder = sharedFolder();
 const draw = (line: string, stdin = '') => sameview(`draw ${line}`, { stdin });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { FIGURE_KINDS } from '../../src/draw/output/drawable.js';
-import { sameview } from '../app/cli/sameview.js';
+import type { FIGURE_KINDS } from '../../../src/draw/output/drawable.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 const STORY = 'scenarios/replication/replicate-slides/slides.json';
 const TWO_CRASHES = 'examples/slides/two-crashes.chain';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sameview } from '../app/cli/sameview.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 const TWO_CRASHES = readFileSync('examples/slides/two-crashes.chain', 'utf8');
 const LEMMAS = ['α_j^i ~ α_{j+1}^i', 'β_{j+1}^i ~ β_j^i'];
