@@ -123,7 +123,10 @@ function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
       : { code, message: (it.sentences ?? errorSentences({ message })).join(' ') };
     return at === undefined ? [] : [{ source: it.source, at, ...words, hint, fix }];
   });
-  return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(
-    ({ source, at, ...words }) => ({ file: source.replace(/^\.\//, ''), ...at, ...words }),
-  );
+  const noted = notes.map((it) => ({ ...it, message: `note: ${it.message}`, isNote: true }));
+  return [...noted, ...faults].map(({ source, at, ...words }) => ({
+    file: source.replace(/^\.\//, ''),
+    ...at,
+    ...words,
+  }));
 }

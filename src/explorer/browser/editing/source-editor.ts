@@ -14,6 +14,7 @@ import { ChainBuilder } from './chain-builder.js';
 /** A diagnostic or note about a location in a file. */
 export interface FileRemark extends ErrorMark {
   readonly file: string;
+  readonly isNote?: boolean;
   readonly code?: string;
   readonly fix?: Fix | undefined;
   /** Set if a fix is only searched for on request. */
@@ -99,9 +100,7 @@ export class SourceEditor {
       this.editor.goTo(remark);
     };
     this.editor.mark(remarks.filter(({ file }) => file === this.file));
-    this.builder.showFault(
-      remarks.find((it) => it.file === this.file && !it.message.startsWith('note:')),
-    );
+    this.builder.showFault(remarks.find((it) => it.file === this.file && !it.isNote));
     const items = remarks.map((it) => [
       textButton(`${it.file === this.file ? 'Line' : `${it.file}, line`} ${it.line}`, () =>
         goTo(it),
