@@ -9,10 +9,13 @@ import type { Marking } from './grade.js';
 export function chainFeedback(
   { faulty, statements }: RejectedChain,
   requirements: ChainRequirements,
-): Pick<Marking, 'faults' | 'isBackwards'> {
+): Pick<Marking, 'faults' | 'isBackwards' | 'hasWrongSize'> {
   const backwards = readBackwards(faulty);
   return {
     isBackwards: backwards !== undefined,
+    hasWrongSize: faulty.faults.some(
+      (it) => it.kind === 'demand' && it.fault.code === 'claim.model' && it.fault.key === 'n',
+    ),
     faults(hints) {
       const all = explainFaults(backwards ?? faulty, requirements, hints);
       const hint = mayLackLink(all[0]!) && statements?.breakOff();

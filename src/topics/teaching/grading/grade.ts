@@ -36,6 +36,8 @@ export interface Marking {
   readonly lacksOnlyWitnesses?: boolean;
   /** True if the chain was read with the part's n instead of the one in its header. */
   readonly isResized?: boolean;
+  /** True if the chain is rejected because it is for another n than the required one. */
+  readonly hasWrongSize?: boolean;
   /** True if an invalid proof runs from all inputs 1. Its faults then leave out its ends. */
   readonly isBackwards?: boolean;
   /** The conclusion of a valid chain, sentence by sentence. */

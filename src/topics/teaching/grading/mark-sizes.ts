@@ -44,17 +44,18 @@ async function areAllValid(
   return true;
 }
 
-/** Says for which n an error occurs, or why that n is required if the chain is for another. */
-export function namingSize(diagnostic: Diagnostic, n: number, range?: string): Diagnostic {
-  const { code, message } = diagnostic;
-  if (code !== 'claim.model') return { ...diagnostic, message: `n=${n}: ${message}` };
-  return range && message.includes(` n=${n} `)
-    ? { ...diagnostic, message: `${message}, because the proof must hold ${range}` }
-    : diagnostic;
+/** Says for which n an error occurs. */
+export function namingSize(diagnostic: Diagnostic, n: number): Diagnostic {
+  return { ...diagnostic, message: `n=${n}: ${diagnostic.message}` };
 }
 
+/** Says for which n each error occurs, or why that n is required if the chain is for another. */
 function withSizeNamed(marking: Marking, task: ChainTask, range?: string): Marking {
-  const named = (it: Diagnostic): Diagnostic => namingSize(it, sizeOf(task), range);
+  const reason = range && marking.hasWrongSize ? `, because the proof must hold ${range}` : '';
+  const named = (fault: Diagnostic): Diagnostic =>
+    fault.code === 'claim.model'
+      ? { ...fault, message: fault.message + reason }
+      : namingSize(fault, sizeOf(task));
   return { ...marking, faults: (hints) => marking.faults(hints).map(named) };
 }
 
