@@ -3,7 +3,7 @@ import { CommandError, usageError } from '../../../commands/framework/command-er
 import { commandLine } from '../../../commands/framework/command-line.js';
 import { examplesOf, quotedFor } from '../../../commands/framework/declare/examples.js';
 import type { Context } from '../../../commands/framework/host/context.js';
-import { exists, isFolder } from '../../../commands/framework/host/files.js';
+import { exists, isFolder, UnreadableError } from '../../../commands/framework/host/files.js';
 import { openFile } from '../../../commands/framework/input/input.js';
 import {
   NAMES_AFTER_CHAIN,
@@ -61,10 +61,10 @@ async function withStarterHint(
   error: Error,
   { argv: [name = '', word = ''], files }: Context,
 ): Promise<CommandError | undefined> {
-  if (!(error instanceof CommandError) || !Object.hasOwn(STARTERS, name)) return undefined;
+  if (!(error instanceof UnreadableError) || !Object.hasOwn(STARTERS, name)) return undefined;
   const { diagnostic, source } = error;
-  const isBareWord = /^[a-z]+$/.test(word) && diagnostic.message.includes(` ${word}:`);
-  if (diagnostic.code !== 'file.unreadable' || diagnostic.hint || !isBareWord) return undefined;
+  const isBareWord = /^[a-z]+$/.test(word) && error.path === word;
+  if (diagnostic.hint || !isBareWord) return undefined;
   const starter = await withUnusedOutputs(files, STARTERS[name]!);
   const hint = `to start from a sample, run: sameview new ${starter}`;
   return new CommandError({ ...diagnostic, hint }, source);

@@ -72,9 +72,18 @@ export function unreadable(path: string, reason: string): CommandError {
   const hint = isPattern
     ? 'this pattern matches no file, or no shell has expanded it; in a scenario, name each file'
     : undefined;
-  return new CommandError(
-    diagnosticOf('file.unreadable', undefined, `cannot read ${path}: ${reason}`, hint),
-  );
+  return new UnreadableError(path, reason, hint);
+}
+
+/** Thrown if the file or folder at `path` cannot be read. */
+export class UnreadableError extends CommandError {
+  constructor(
+    readonly path: string,
+    reason: string,
+    hint?: string,
+  ) {
+    super(diagnosticOf('file.unreadable', undefined, `cannot read ${path}: ${reason}`, hint));
+  }
 }
 
 const NO_SUCH_FILE = 'no such file or folder';
