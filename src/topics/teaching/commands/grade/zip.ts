@@ -2,6 +2,12 @@ import { isUtf8 } from 'node:buffer';
 import { inflateRawSync } from 'node:zlib';
 import { crc32 } from './crc32.js';
 
+/*
+ * fflate's `unzipSync` checks neither checksums nor the encryption flag, so a damaged submission
+ * could be graded as a wrong answer. It also stops at the first entry that it cannot inflate, and
+ * keeps only one of two entries with the same name. This reader handles each entry separately.
+ */
+
 /** A file in a zip archive. */
 export interface ZipEntry {
   readonly name: string;
