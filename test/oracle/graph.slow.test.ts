@@ -4,7 +4,7 @@ import { FIGURES, figuresOf } from './graph.js';
 
 /** Brute force takes seconds for the larger ones. */
 test.each(FIGURES.filter(([n, f, rounds]) => IS_THOROUGH || n + f + rounds < 8))(
-  'the similarity graph of (%i,%i,%i) has the statistics that the theory predicts',
+  'the similarity graph of (%i,%i,%i) has the recorded statistics',
   (n, f, rounds, figures) => {
     expect(figuresOf({ n, f, rounds })).toMatchObject(figures);
   },

@@ -4,8 +4,8 @@ import { everyExecution } from './enumerate.js';
 import { isCorrect, Names, viewsOf } from './views.js';
 
 /**
- * Figures of the whole similarity graph (theory, section 7). `shortest` counts the links from α^0
- * to α^n; undefined: there is no chain.
+ * Figures of the whole similarity graph. `shortest` counts the links from α^0 to α^n, and is
+ * undefined if there is no chain.
  */
 export interface Figures {
   readonly facets: number;
@@ -14,7 +14,7 @@ export interface Figures {
   readonly shortest: number | undefined;
 }
 
-/** Theory, section 7 (n, f, rounds). */
+/** Figures of small models, which `graph.slow.test.ts` confirms by brute force. */
 export const FIGURES: readonly [n: number, f: number, rounds: number, Partial<Figures>][] = [
   [3, 1, 1, { facets: 92, views: 48, components: 1, shortest: 8 }],
   [4, 1, 1, { components: 1, shortest: 9 }],

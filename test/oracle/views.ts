@@ -1,7 +1,7 @@
 import type { Execution } from '../../src/kernel/model/execution.js';
 
 /**
- * Full-information views straight from the definition (theory, the synchronous crash model):
+ * Full-information views straight from the definition for the synchronous crash model:
  * view(p,0) = (p, input), view(p,k) = (view(p,k−1), the list of (q, view(q,k−1)) received in round
  * k). A nested view is written down as a text; texts are replaced by numbers because they would
  * grow exponentially, and that is all the cleverness there is.

@@ -39,7 +39,7 @@ describe.each(CASES)('message loss with n=$n, f=$f, rounds=$rounds', ({ model, l
     expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(naive);
   });
 
-  test('a chain exists exactly where theory predicts, and the shortest one is valid', () => {
+  test('a chain exists exactly where the bound is provable, and the shortest one is valid', () => {
     expect(notProvable(model) === undefined).toBe(links !== undefined);
     if (links === undefined) return;
     const steps = runToEnd(shortest(model))!;

@@ -18,7 +18,7 @@ test('raising f above the number of rounds does not change the chain', () => {
   expect(texts({ n: 4, f: 4, rounds: 2 })).toBe(texts({ n: 4, f: 2, rounds: 2 }));
 });
 
-/** Theory, section 4. */
+/** Rows of n, rounds and the number of links, n(2·C(1,0) + 1). `formula` below defines C. */
 const LENGTHS = [
   [3, 1, 15n],
   [4, 1, 28n],

@@ -26,7 +26,7 @@ describe.each([true, false])('with symmetry reduction set to %s,', (isRenamed) =
   const options = { isRenamed };
 
   test.each(FIGURES)(
-    '(n, f, rounds) = (%i,%i,%i) has the statistics that the theory predicts',
+    '(n, f, rounds) = (%i,%i,%i) has the recorded statistics',
     (n, f, rounds, figures) => {
       expect(plain(runToEnd(survey({ n, f, rounds }, options)))).toMatchObject(figures);
     },

@@ -125,9 +125,8 @@ test.each([
   ['4 2 3', 'proven'],
   ['4 3 5', 'refuted'],
   ...largest(['4 3 40', 'refuted']),
-] as const)(
-  'as theory predicts, FloodSet with (n f rounds) = (%s) gets the verdict %s',
-  (size, kind) => expect(refute(floodset, lossy(size)).kind).toBe(kind),
+] as const)('FloodSet with (n f rounds) = (%s) gets the verdict %s', (size, kind) =>
+  expect(refute(floodset, lossy(size)).kind).toBe(kind),
 );
 
 test.each([
