@@ -21,7 +21,7 @@ export async function draw(
   options: SharedSettings<DrawSettings> = {},
 ): Promise<string> {
   const { drawFigure } = await import('../../commands/draw/draw-figure.js');
-  const { renderedFigure } = await import('../../commands/framework/output/rendered-figure.js');
+  const { renderDrawable } = await import('../../commands/framework/output/render-drawable.js');
   try {
     if (typeof subject === 'number') {
       throw usageError(wrongCallMessage('draw'));
@@ -35,7 +35,7 @@ export async function draw(
     const answer = await drawFigure(context, input.operands, parsed);
     if (answer.failure) throw answer.failure;
     return answer.document === undefined
-      ? renderedFigure(answer.picture(), parsed)
+      ? renderDrawable(answer.picture(), parsed)
       : answer.document;
   } catch (error) {
     return rethrow(error);

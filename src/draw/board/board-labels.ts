@@ -66,7 +66,7 @@ export function messageBoxes(board: Board, geometry: Geometry): MessageBoxes {
   let [isCrowded, earlier] = [false, [] as readonly CentredBox[]];
   for (const [round, messages] of groupBy(all, (it) => it.round)) {
     const ends = [round - 1, round].flatMap((it) => (it > 0 ? arrivals(geometry, it, lost) : []));
-    const boxes = [...geometry.margins(), ...ends, ...earlier, ...decisions];
+    const boxes = [...geometry.sideAreas(), ...ends, ...earlier, ...decisions];
     const labels = messages.map((it) => labelOf(geometry, it, textOf(it)));
     earlier = placeLabels(labels, { boxes, lines, arrows: [] });
     for (const [i, place] of earlier.entries()) {

@@ -59,7 +59,7 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   const lines = rows.map((_, row) => geometry.y(row));
   const decisions = marks.filter((it) => it.kind === 'decide' && !isBoxed(geometry.diagram, it));
   const boxes = [
-    ...geometry.margins(),
+    ...geometry.sideAreas(),
     ...decisions.map((mark) => geometry.decision(mark)),
     ...rows.flatMap((_, row) => geometry.boxesIn(row)),
     ...numberPlaces(geometry),

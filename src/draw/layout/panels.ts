@@ -10,16 +10,16 @@ export type ColumnRange = readonly [from: number, to: number];
 
 /**
  * Splits the columns into as few panels as possible, each fitting within `maxWidth` or consisting
- * of a single column. Given a choice, panels end where the fewest messages are in transit. `edges`
- * holds the start of each column and the end of the last one. `inTransit` counts the messages in
- * transit at the start of each column.
+ * of a single column. Given a choice, panels end where a break costs the least. `edges`
+ * holds the start of each column and the end of the last one. `breakCosts` has the cost of
+ * starting a panel at each column.
  */
 export function panels(
   edges: readonly number[],
-  inTransit: readonly number[],
+  breakCosts: readonly number[],
   maxWidth: number,
 ): readonly ColumnRange[] {
-  const count = inTransit.length;
+  const count = breakCosts.length;
   const ends = latestEnds(edges, maxWidth);
   const panelsNeededFrom = Array<number>(count + 1).fill(0);
   for (let column = count - 1; column >= 0; column--)
@@ -34,7 +34,7 @@ export function panels(
       end > from && panelsNeededFrom[end] === panelsNeededFrom[latest];
       end--
     )
-      if (inTransit[end]! < inTransit[to]!) to = end;
+      if (breakCosts[end]! < breakCosts[to]!) to = end;
     found.push([from, to]);
   }
   return found.length === 0 ? [[0, 0]] : found;

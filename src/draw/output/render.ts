@@ -80,7 +80,8 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
   const { format, legend } = rendering;
   const kind = kindOf(frame.body);
   const style = { ascii: format === 'ascii', legend: legend !== false, legendWords: legend };
-  const layOut = (width?: number) => inked(layOutFrame(frame, { ...style, width }), rendering);
+  const layOutAtWidth = (width?: number) =>
+    inked(layOutFrame(frame, { ...style, width }), rendering);
 
   switch (format) {
     case 'text':
@@ -91,11 +92,11 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
     case 'beamer':
       return renderSlides(frame, style, rendering);
     case 'tikz':
-      return scaledTikz(layOut, kind, rendering);
+      return scaledTikz(layOutAtWidth, kind, rendering);
     case 'svg':
     case 'png':
     case 'pdf':
-      return scaledSvg(layOut, kind, rendering);
+      return scaledSvg(layOutAtWidth, kind, rendering);
   }
 }
 

@@ -3,7 +3,7 @@ import { decisionBlock, relationBlock, slotWidth } from '../../draw/layout/cells
 import type { Block, Item, Point, TextItem, TextRole } from '../../draw/layout/figure.js';
 import { Geometry } from '../../draw/layout/geometry.js';
 import { box, group, text } from '../../draw/layout/items.js';
-import { layOut } from '../../draw/layout/layout.js';
+import { layOutDiagram } from '../../draw/layout/layout.js';
 import type { Metrics, Size } from '../../draw/layout/metrics.js';
 import { withoutChanges } from '../../draw/layout/slides.js';
 import { lines, measure, packed } from '../../draw/model/label.js';
@@ -150,7 +150,7 @@ function columnOf(cell: LevelCell, isFirst: boolean, metrics: Metrics, slot: num
   // The names also show who omits messages, which differs between executions.
   const needsNames = isFirst || cell.diagram.rows.some((it) => it.omits?.kinds.length);
   const diagram = { ...cell.diagram, labels: cell.diagram.labels && needsNames };
-  const panel = layOut(diagram, metrics, Number.POSITIVE_INFINITY)[0]!;
+  const panel = layOutDiagram(diagram, metrics, Number.POSITIVE_INFINITY)[0]!;
   const { isHeaded, start } = new Geometry(diagram, metrics);
   const name = textLines(nameLines(cell, panel.width, labelFont), 'start', labelFont, 'name');
   // A short name fits to the left of the round numbers.

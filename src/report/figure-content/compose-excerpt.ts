@@ -17,6 +17,9 @@ export function* composeExcerpt(
   arrangement: Arrangement,
   options: TableOptions,
 ): Work<ChainTable> {
+  if (!hasBlanks(options) && !options.solution) {
+    return yield* usualTable(excerpt, arrangement, options);
+  }
   if (arrangement === 'strip' && isQuestionForPen(excerpt, options)) {
     return yield* questionTable(excerpt, options);
   }

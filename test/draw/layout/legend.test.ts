@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SimpleItem } from '../../../src/draw/layout/figure.js';
-import { layOut } from '../../../src/draw/layout/layout.js';
+import { layOutDiagram } from '../../../src/draw/layout/layout.js';
 import { legendOf } from '../../../src/draw/layout/legend.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { overview } from '../../../src/draw/layout/overview.js';
@@ -34,7 +34,7 @@ law([pairs(smallVariant)], { numRuns: draws(100) })(
   'a legend lists exactly the symbols that are drawn',
   (pair) => {
     const diagrams = pageDiagrams(pair);
-    const panels = diagrams.flatMap((it) => layOut(it, METRICS.full, 300));
+    const panels = diagrams.flatMap((it) => layOutDiagram(it, METRICS.full, 300));
     const drawn = elements(panels.flatMap((it) => it.items));
     const explained = legendOf(diagrams).filter(({ items }) => items.length > 0);
     expect(explained.map((it) => it.words)).toEqual(
@@ -53,7 +53,9 @@ law([anyDiagram], { numRuns: draws(100) })(
       items
         .filter((it) => it.kind !== 'text' && !SELF_EXPLANATORY.includes(it.role))
         .map((it) => `${it.kind} ${it.role}`);
-    const drawn = flattened(layOut(diagram, METRICS.full, Number.POSITIVE_INFINITY)[0]!.items);
+    const drawn = flattened(
+      layOutDiagram(diagram, METRICS.full, Number.POSITIVE_INFINITY)[0]!.items,
+    );
     const keys = flattened(legendOf([diagram]).flatMap((it) => it.items));
     expect(symbols(keys)).toEqual(expect.arrayContaining([...new Set(symbols(drawn))]));
   },

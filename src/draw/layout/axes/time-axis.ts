@@ -5,8 +5,8 @@ import type { Metrics } from '../metrics.js';
 import { along } from '../plane.js';
 
 /**
- * Everything in a layout that depends on what a diagram's columns stand for. `axisOf` chooses the
- * axis, and the rest of the layout only asks it.
+ * How a diagram places its columns, routes its messages and breaks into panels. That depends on
+ * what the columns stand for, so `axisOf` chooses one of four axes.
  */
 export interface TimeAxis {
   /** Positions the columns, the first of which begins at `left`. */

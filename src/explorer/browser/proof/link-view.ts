@@ -1,6 +1,6 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
-import { layOut } from '../../../draw/layout/layout.js';
+import { layOutDiagram } from '../../../draw/layout/layout.js';
 import { legendOf } from '../../../draw/layout/legend.js';
 import { decisionPhrases } from '../../../draw/model/decision.js';
 import { defaultMessages, linkDiagrams } from '../../../draw/model/link-diagrams.js';
@@ -122,7 +122,7 @@ export class LinkView {
     });
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
-      const panels = layOut(diagrams[i]!, { ...metrics, hasFrame: true }, width / scale);
+      const panels = layOutDiagram(diagrams[i]!, { ...metrics, hasFrame: true }, width / scale);
       fill(this.#drawings[i]!, panelElements(panels, describe(step, names), scale));
     }
     fill(this.#legend, legendOf(diagrams).map(legendItem));

@@ -1,5 +1,5 @@
 import type { Block } from '../../../draw/layout/figure.js';
-import { layOut } from '../../../draw/layout/layout.js';
+import { layOutDiagram } from '../../../draw/layout/layout.js';
 import {
   KEY_SIZE,
   type LegendEntry,
@@ -34,7 +34,7 @@ export class Drawing {
     this.#redraw = room ? undefined : () => this.show(diagram, description);
     const width = room ?? this.element.clientWidth;
     if (width === 0) return;
-    const panels = layOut(diagram, METRICS.full, width / MIN_SCALE);
+    const panels = layOutDiagram(diagram, METRICS.full, width / MIN_SCALE);
     const fitScale = width / Math.max(...panels.map((it) => it.width));
     const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
     fill(this.#panels, panelElements(panels, description, scale));

@@ -1,14 +1,14 @@
 import type { ChainTable } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import type { Work } from '../../../support/work.js';
-import { hasBlanks, withoutBlanks } from '../hidden-parts.js';
+import { withoutBlanks } from '../hidden-parts.js';
 import { chainSteps } from './chain-steps.js';
 import { shownDecisions } from './chain-table.js';
 import { otherAnswers, taskOf, withInstructions } from './instructions.js';
 import type { TableOptions } from './planned-row.js';
 
 /**
- * Builds a chain's usual table. With blanks, it also states the task. Its key is the table without
+ * Builds a chain's usual table with blanks, and states the task. Its key is the table without
  * blanks, and says which other answers are right.
  */
 export function* exerciseTable(
@@ -18,7 +18,7 @@ export function* exerciseTable(
 ): Work<ChainTable> {
   if (!options.solution) {
     const table = yield* build(options);
-    return hasBlanks(options) ? withInstructions(table, taskOf(table.rows, options)) : table;
+    return withInstructions(table, taskOf(table.rows, options));
   }
 
   const key = yield* build({ ...withoutBlanks(options), solvedIndices: options.blankIndices });

@@ -13,7 +13,7 @@ import { tooLarge } from './figure-limits.js';
  * Lays out and exports a figure with a command's options.
  * @throws CommandError if the figure does not fit on slides
  */
-export function renderedFigure(drawable: Drawable, options: Rendering & HidingOptions): string {
+export function renderDrawable(drawable: Drawable, options: Rendering & HidingOptions): string {
   // The user is told if `--blank` has no effect on a kind of figure, so it must have none.
   const blank = options.blank && kindOf(drawable).options.includes('--blank');
   const rendering = { ...options, isForCopier: isForCopier({ ...options, blank }, options.theme) };
