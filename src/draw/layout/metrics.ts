@@ -8,8 +8,9 @@ export interface Metrics {
   readonly font: number;
   /** The font size for values, rounds and labels. 9.4 is just over 7 points. */
   readonly labelFont: number;
-  /** The normal row height, and the row height when there are many rows. */
+  /** The distance between the lines of two processes. */
   readonly row: number;
+  /** The same distance if there are many processes. */
   readonly crowdedRow: number;
   /** The radius of the disc around an input or a decision. */
   readonly discRadius: number;
@@ -17,18 +18,21 @@ export interface Metrics {
   readonly valueMin?: number;
   /** The height of the header with the round numbers, or 0 for none. */
   readonly header: number;
-  /** The padding around the diagram and at the end of a column. */
+  /** The padding around the diagram. */
   readonly edge: number;
+  /** The padding along a line, before the first column and after the last. */
   readonly pad: number;
   /** A round's width-to-height ratio, which keeps arrows from being too steep, and width limits. */
   readonly roundSlope: number;
   readonly roundMin: number;
   readonly roundMax: number;
-  /** The width of an event, and of a gap for omitted rounds. */
+  /** The width of an event's column. */
   readonly event: number;
+  /** The width of a column that stands for omitted rounds. */
   readonly gap: number;
-  /** The radius of a computation, and of a crash. */
+  /** The radius of a computation's dot. */
   readonly dot: number;
+  /** The radius of a crash's cross. */
   readonly cross: number;
   /** The factor by which rows grow if some message is in transit for many columns. */
   readonly rowGrowth: number;

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { Point } from '../../../src/draw/layout/figure.js';
-import { panelsOf } from '../../../src/draw/layout/layout.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { recoveryLine } from '../../../src/draw/layout/rollback-marks.js';
+import { panelsOf } from '../../../src/draw/layout/standalone-diagram.js';
 import { recover, withCrashes } from '../../../src/topics/rollback-recovery/index.js';
 import { recoveryFigure } from '../../../src/topics/rollback-recovery/report/picture.js';
 import { always } from '../../topics/rollback-recovery/runs.js';

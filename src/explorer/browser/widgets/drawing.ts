@@ -1,5 +1,4 @@
 import type { Block } from '../../../draw/layout/figure.js';
-import { layOutDiagram } from '../../../draw/layout/layout.js';
 import {
   KEY_SIZE,
   type LegendEntry,
@@ -7,6 +6,7 @@ import {
   legendOf,
 } from '../../../draw/layout/legend.js';
 import { METRICS } from '../../../draw/layout/metrics.js';
+import { layOutDiagram } from '../../../draw/layout/standalone-diagram.js';
 import type { Diagram } from '../../../draw/model/diagram.js';
 import { elements } from '../../../draw/render/svg.js';
 import { type DomAttributes, fill, h, path, svgElement } from '../dom.js';

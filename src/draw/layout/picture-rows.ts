@@ -11,10 +11,10 @@ import {
 import { flow, proseBlock, row, space, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, text } from './items.js';
-import type { ItemCache } from './layers/layers.js';
-import { layOutDiagram } from './layout.js';
+import type { ItemCache } from './layers/lay-out-panel.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
 import { asRows } from './pages.js';
+import { layOutDiagram } from './standalone-diagram.js';
 import { implies } from './symbols.js';
 
 /*

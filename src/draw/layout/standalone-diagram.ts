@@ -7,7 +7,7 @@ import type { Block } from './figure.js';
 import { fittedMetrics } from './fitted-metrics.js';
 import { Geometry } from './geometry.js';
 import { text } from './items.js';
-import { type ItemCache, layOutPanel } from './layers/layers.js';
+import { type ItemCache, layOutPanel } from './layers/lay-out-panel.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels, slice, withLetters } from './panels.js';
 
