@@ -4,15 +4,17 @@ import { EVENT_FIELDS } from '../../src/topics/replication/trace/paxos/shapes.js
 import { RAFT_FIELDS } from '../../src/topics/replication/trace/raft/shapes.js';
 import { ROOT } from '../folder.js';
 
-const ROWS = Object.entries({ paxos: EVENT_FIELDS, raft: RAFT_FIELDS }).flatMap(
+const SECTIONS = readFileSync(`${ROOT}docs/more/logs.md`, 'utf8').split(/^## /m);
+
+const ROWS = Object.entries({ Paxos: EVENT_FIELDS, Raft: RAFT_FIELDS }).flatMap(
   ([protocol, shapes]) =>
     Object.entries(shapes).map(([kind, shape]) => [protocol, kind, shape] as const),
 );
 
 test.each(ROWS)(
-  'the page on %s lists the event %s with all its fields',
+  'the section on %s lists the event %s with all its fields',
   (protocol, kind, { fields, optional }) => {
-    const text = readFileSync(`${ROOT}docs/reference/${protocol}-events.md`, 'utf8');
+    const text = SECTIONS.find((section) => section.startsWith(`${protocol} events\n`)) ?? '';
     const row = text.split('\n').find((line) => line.startsWith(`| \`${kind}\` `)) ?? '';
     const listed = [...(row.split('|')[3] ?? '').matchAll(/`(\w+)`(\??)/g)].map(
       ([, field, mark]) => [field, mark === '?'],

@@ -57,7 +57,7 @@ describe('the starter files', () => {
 
   test('the sample session in the protocol reference is what FloodSet.java prints', (context) => {
     tool('Java', context);
-    const page = readFileSync(`${ROOT}docs/reference/protocol.md`, 'utf8');
+    const page = readFileSync(`${ROOT}docs/more/algorithm-scope.md`, 'utf8');
     const [commands, answers] = [/(?<=^> ).*/gm, /(?<=^< ).*/gm].map((it) => page.match(it));
     const printed = execFileSync('java', [`${ROOT}examples/floodset/FloodSet.java`], {
       input: `${commands?.join('\n')}\n`,
