@@ -15,7 +15,7 @@ const filesIn = (folder: string, extension: string) =>
     .filter((it) => it.endsWith(extension))
     .map((it) => `${folder}/${it}`);
 
-const [, grammar] = /```text\n(line .*?)```/s.exec(read('docs/reference/statements.md'))!;
+const [, grammar] = /```text\n(line .*?)```/s.exec(read('docs/statements.md'))!;
 const ALPHABETS = {
   digit: '0123456789',
   variable: 'abcdeghijklmoqstuvwxyz',
@@ -75,7 +75,15 @@ for (const rule of ['head', 'name'])
     },
   );
 
-const inPages = ['README.md', ...filesIn('docs/tutorials', '.md')].flatMap((page) =>
+const PAGES = [
+  'README.md',
+  'docs/first-proof.md',
+  'docs/general-proofs.md',
+  'docs/notation.md',
+  'docs/statements.md',
+  'test/docs/transcripts/proof-forms.md',
+];
+const inPages = PAGES.flatMap((page) =>
   [...read(page).matchAll(/^```\w+ \S+\.chain\n(sameview.*?)```/gms)].map(([, text]) => text!),
 );
 const inFiles = ['examples', 'scenarios/slides'].flatMap((it) => filesIn(it, '.chain')).map(read);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { formatExecution } from '../../src/model/notation/notation.js';
 import { sameview } from '../app/cli/sameview.js';
 
-/* The lemma of docs/tutorials/every-f.md. `check` has the kernel confirm each chain it fills in. */
+/* The lemma of docs/general-proofs.md. `check` has the kernel confirm each chain it fills in. */
 
 /** A sketch from α to α′, in which `crashes(k)` other processes crash before round k. */
 const instances = (firstRound: number, crashes: (k: number) => fc.Arbitrary<number>) =>

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
 import { ROOT } from '../folder.js';
 
-const page = readFileSync(`${ROOT}docs/reference/statements.md`, 'utf8');
+const page = readFileSync(`${ROOT}docs/statements.md`, 'utf8');
 
 test.each([
   [['α_j^i ~ α_{j+1}^i'], /^accepted.*1 link from 0000 to 0000 p0@1-p3.* 12 instances/s],
