@@ -6,13 +6,15 @@ import { sameview } from '../app/cli/sameview.js';
 
 const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
 
-/** The commands in the gallery, which name their pictures. */
-const GALLERY = Array.from(
-  readFileSync(`${PICTURES}../how-to/pictures.md`, 'utf8')
-    .replace(/\\\n */g, '')
-    .matchAll(/\/([\w-]+\.svg)\)\n\n```sh\nsameview (.*) -o \1$/gm),
-  ([, name, line]) => [name!, `${line} --format svg`],
-);
+const PAGE = readFileSync(`${PICTURES}../draw.md`, 'utf8').replace(/\\\n */g, '');
+const ABOVE_PICTURE = /^sameview draw (?<args>.*) -o (?<name>\S+)\n[^`]*```\n\n!.*\/\k<name>\)$/gm;
+const IN_TABLE = /\(pictures\/(?<name>\S+)\) +\| `(?<args>.*)`/g;
+
+/** The pictures in the gallery, each with the command that the page gives for it. */
+const GALLERY = [...PAGE.matchAll(ABOVE_PICTURE), ...PAGE.matchAll(IN_TABLE)].map(({ groups }) => [
+  groups!['name']!,
+  `draw ${groups!['args']} --format svg`,
+]);
 
 test('the gallery has the figures of the lecture', () => {
   expect(GALLERY).toHaveLength(11);
