@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const PAGE = fileURLToPath(new URL('../../docs/explanation/coq.md', import.meta.url));
-const LINK = /\[([\w']+)\]\((\.\.\/[^)#]+)#L\d+\)/g;
+const PAGE = fileURLToPath(new URL('../../formal/README.md', import.meta.url));
+const LINK = /\[([\w']+)\]\(([^)#]+)#L\d+\)/g;
 const DEFINES =
   '^ *(?:Theorem|Definition|Fixpoint|Record|export (?:class|interface|function|const))';
 

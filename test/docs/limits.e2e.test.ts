@@ -4,7 +4,7 @@ import { textbookProof } from '../../src/proof/lemmas/textbook.js';
 import { sameview } from '../app/cli/sameview.js';
 import { withTable } from './refresh.js';
 
-const PAGE = new URL('../../docs/reference/limits.md', import.meta.url);
+const PAGE = new URL('../../docs/limits.md', import.meta.url);
 
 /** A command line, and what it reads from standard input. */
 interface Command {

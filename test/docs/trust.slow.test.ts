@@ -3,7 +3,7 @@ import { join } from 'node:path/posix';
 import { expect, test } from 'vitest';
 import { importsOf, sources } from '../layers.js';
 
-const PAGE = new URL('../../docs/reference/trusted-code.md', import.meta.url);
+const PAGE = new URL('../../src/kernel/README.md', import.meta.url);
 
 /** The modules that produce each verdict, in the page's order. */
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
@@ -66,12 +66,12 @@ function reachedFrom(files: readonly string[], unused?: RegExp): readonly string
   return [...reached];
 }
 
-test('the trust page lists the trusted code for each verdict', () => {
+test('the kernel README lists the trusted code for each verdict', () => {
   expect([...ROWS.keys()]).toEqual(Object.keys(JUDGES));
 });
 
 test.each(Object.entries(JUDGES))(
-  'the verdict %s depends on exactly the code that the trust page lists for it',
+  'the verdict %s depends on exactly the code that the kernel README lists for it',
   (verdict, judges) => {
     const paths = ROWS.get(verdict)!;
     const reached = reachedFrom(judges, verdict === '`check` of a chain' ? ON_DEMAND : undefined);

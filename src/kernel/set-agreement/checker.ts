@@ -21,7 +21,7 @@ type Faces = Map<string, Face>;
 
 /**
  * Checks that a set of simplices proves that no algorithm solves k-set agreement (see
- * docs/explanation/k-set.md). Call `push` for each simplex, then call `verdict`.
+ * README.md in this folder). Call `push` for each simplex, then call `verdict`.
  *
  * A simplex consists of the views of k + 1 correct processes in one execution, and removing one
  * view gives a face. A face knows the input values that occur in its views. The boundary ∂c holds

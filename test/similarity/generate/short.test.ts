@@ -123,7 +123,7 @@ test('short() throws for a model that has no chain', () => {
 });
 
 test('the docs table gives the correct chain lengths, none below the known minimum', () => {
-  const page = readFileSync(new URL('../../../docs/explanation/short.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/theory.md', import.meta.url), 'utf8');
   const rows = [
     ...page.matchAll(
       /^\| +(\d+) +\| +(\d+) +\| +(\d+) +\| +(\d[^|]*?) +\| +(\d[^|]*?) +\| +([\d,]*) *\|$/gm,

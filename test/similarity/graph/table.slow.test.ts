@@ -46,7 +46,7 @@ test.each([
   }
 });
 
-test('the formula for one round in short.md gives the stored shortest lengths', () => {
+test('the formula for one round gives the stored shortest lengths', () => {
   const oneRound = rows.filter(([, , rounds]) => rounds === '1').map((row) => row.map(Number));
   expect(oneRound.length).toBeGreaterThan(30);
   for (const [n = 0, f = 0, , shortest] of oneRound) {
@@ -57,7 +57,7 @@ test('the formula for one round in short.md gives the stored shortest lengths', 
 });
 
 test(
-  'short.md shows the chain lengths for all failure models; with one crash per round, ' +
+  'the README shows the chain lengths for all failure models; with one crash per round, ' +
     'raising f above the number of rounds changes nothing',
   () => {
     const lengths = new Map([
@@ -69,7 +69,7 @@ test(
           [[failures, n, f, rounds].join(), shortest] as const,
       ),
     ]);
-    const shown = lines('docs/explanation/short.md').filter((line) => /^(\| \d+ ){7}/.test(line));
+    const shown = lines('src/similarity/README.md').filter((line) => /^(\| \d+ ){7}/.test(line));
     expect(shown).toHaveLength(3);
     for (const row of shown) {
       const [n = '', f = '', rounds = ''] = row.match(/\d+/g)!;

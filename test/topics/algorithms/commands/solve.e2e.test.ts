@@ -13,7 +13,7 @@ const folder = sharedFolder();
 const solved = async (options: string) =>
   JSON.parse((await sameview(`solve ${options} --json`)).stdout);
 
-const page = readFileSync(`${ROOT}docs/how-to/problems.md`, 'utf8');
+const page = readFileSync(`${ROOT}docs/more/other-models.md`, 'utf8');
 const ROWS = page
   .split('## The table of bounds')[1]!
   .split('\n## ')[0]!
