@@ -7,17 +7,14 @@ import {
   VALENCE,
 } from '../../src/topics/algorithms/report/refute/formats.js';
 
-test('the compatibility page lists every format with its latest version', () => {
-  const page = readFileSync(
-    new URL('../../docs/reference/compatibility.md', import.meta.url),
-    'utf8',
-  );
-  const rows = [...page.matchAll(/^\| `(sameview\/\S+)` +\| (?:\d, )*(\d) /gm)];
+test('the manual lists every format with its latest version', () => {
+  const page = readFileSync(new URL('../../docs/formats.md', import.meta.url), 'utf8');
+  const listed = [...page.matchAll(/`([a-z-]+)`(?=.*\| (\d) +\|$)/gm)];
   const formats = Object.entries(FORMATS as Readonly<Record<string, Format>>).flatMap(
     ([name, { latest }]) => (latest === undefined ? [] : [[`sameview/${name}`, latest]]),
   );
   const results = [REFUTATION, RUN_RESULT, VALENCE].map(({ format, version }) => [format, version]);
-  expect(Object.fromEntries(rows.map(([, name, latest]) => [name, Number(latest)]))).toEqual(
-    Object.fromEntries([...formats, ...results]),
-  );
+  expect(
+    Object.fromEntries(listed.map(([, name, latest]) => [`sameview/${name}`, Number(latest)])),
+  ).toEqual(Object.fromEntries([...formats, ...results]));
 });

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../folder.js';
 import { entriesOf } from '../layers.js';
 
-const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
 const tree = readFileSync(`${ROOT}src/README.md`, 'utf8');
 
 test('src/README.md gives the source of every entry point', () => {
@@ -15,9 +14,9 @@ test('src/README.md gives the source of every entry point', () => {
   expect(rows.map(([, ...cells]) => cells)).toEqual(sources);
 });
 
-test('the core files on the architecture page are the checker and files that it imports', () => {
+test('the core files in src/README.md are the checker and files that it imports', () => {
   const checker = readFileSync(`${ROOT}src/kernel/chain/checker.ts`, 'utf8');
-  const names = Array.from(page.matchAll(/^\d\. \[`kernel\/\w+\/(\S+)\.ts`/gm), (it) => it[1]);
+  const names = Array.from(tree.matchAll(/^\d\. \[`kernel\/\w+\/(\S+)\.ts`/gm), (it) => it[1]);
   expect(names.filter((it) => !checker.includes(`/${it}.js'`))).toEqual(['checker']);
 });
 

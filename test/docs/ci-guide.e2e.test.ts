@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { emptyFolder, PROGRAM, ROOT, writerIn } from '../folder.js';
 import { tool } from '../tool.js';
 
-const guide = readFileSync(`${ROOT}docs/how-to/ci.md`, 'utf8');
+const guide = readFileSync(`${ROOT}docs/ci.md`, 'utf8');
 const folder = emptyFolder();
 const write = writerIn(folder);
 

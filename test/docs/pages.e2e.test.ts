@@ -1,31 +1,17 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS } from '../../src/app/program/command-list.js';
-import { CODES } from '../../src/support/input/codes.js';
+import { GET_STARTED } from '../../src/app/program/help/help.js';
 import { ROOT } from '../folder.js';
-import { tool } from '../tool.js';
-import { refresh } from './refresh.js';
 
-const PAGES = [
-  'README.md',
-  ...readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.md') && !file.includes('generated'))
-    .map((file) => `docs/${file}`),
-];
+const MANUAL = readdirSync(`${ROOT}docs`, { recursive: true, encoding: 'utf8' })
+  .map((file) => `docs/${file.replaceAll(sep, '/')}`)
+  .filter((file) => file.endsWith('.md') && !file.startsWith('docs/api/'));
+const PAGES = ['README.md', 'CHANGELOG.md', ...MANUAL];
 const textOf = (page: string): string => readFileSync(ROOT + page, 'utf8');
 
 describe.each(PAGES)('the page %s', (page) => {
   const text = textOf(page);
-
-  test('shows what its commands print today (npm run docs rewrites it)', async (context) => {
-    if (/^\$ .*\.py\b/m.test(text)) tool('Python', context);
-    if (/^\$ pytest /m.test(text)) tool('pytest', context);
-    const fresh = await refresh(text);
-    if (!process.env['UPDATE_DOCS']) expect(text).toBe(fresh);
-    // Other tests update some pages at the same time, so leave unchanged ones alone.
-    else if (fresh !== text) writeFileSync(ROOT + page, fresh);
-  });
 
   test('closes every code block before opening the next one', () => {
     const fences = text.split('\n').filter((line) => line.startsWith('```'));
@@ -49,35 +35,61 @@ describe.each(PAGES)('the page %s', (page) => {
 
 const wordsIn = (page: string): number => textOf(page).match(/\S+/g)!.length;
 
-test('the README has at most 1,050 words, in lines of at most 100 characters', () => {
-  expect(wordsIn('README.md')).toBeLessThanOrEqual(1050);
-  expect(textOf('README.md').match(/^.{101,}$/gmu)).toBeNull();
+const linksIn = (text: string): string[] => text.match(/(?<=\]\()[^)#]+/g) ?? [];
+
+test('the manual has at most 26 pages and 30,000 words, in docs/ and docs/more/', () => {
+  expect(MANUAL.length).toBeLessThanOrEqual(26);
+  expect(MANUAL.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(30_000);
+  expect(new Set(MANUAL.map(dirname))).toEqual(new Set(['docs', 'docs/more']));
+});
+
+test('the index fits one screen, and has at most 12 pages for the three main uses', () => {
+  const index = textOf('docs/README.md');
+  const mainUses = index.split(/^## /m).slice(1, 4).join('');
+  expect(index.split('\n').length).toBeLessThanOrEqual(35);
+  expect(linksIn(mainUses).length).toBeLessThanOrEqual(12);
+});
+
+test('the index links to every page', () => {
+  const linked = linksIn(textOf('docs/README.md')).map((link) => `docs/${link}`);
+  expect(MANUAL.filter((page) => !linked.includes(page))).toEqual(['docs/README.md']);
+});
+
+test('the changelog has at most 1,500 words', () => {
+  expect(wordsIn('CHANGELOG.md')).toBeLessThanOrEqual(1500);
+});
+
+describe('the README', () => {
+  const readme = textOf('README.md');
+
+  test('has at most 1,000 words, in lines of at most 100 characters', () => {
+    expect(wordsIn('README.md')).toBeLessThanOrEqual(1000);
+    expect(readme.match(/^.{101,}$/gmu)).toBeNull();
+  });
+
+  test('starts with the same groups and commands as the help', () => {
+    const [block = ''] = /^# Check a proof$[^`]+/m.exec(readme) ?? [];
+    const shown = block
+      .split(/\n+/)
+      .filter(Boolean)
+      .map((line) => line.replace(/^# (.*)/, '$1:'));
+    expect(shown).toEqual(GET_STARTED.match(/^\S.*:$|sameview( \S+)+/gm));
+  });
+
+  test('has only commands that also work in cmd.exe', () => {
+    const commands = readme.match(/^(\$ |sameview (?!generates)|npm ).*/gm) ?? [];
+    const needsPosix = (line: string) => /[|^'\\;]/.test(line.replace(/"[^"]*"/g, ''));
+    expect(commands.length).toBeGreaterThan(10);
+    expect(commands.filter(needsPosix)).toEqual([]);
+  });
 });
 
 test('no page names a release by its commit', () => {
   const hash = /`(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,8}`/;
-  expect([...PAGES, 'CHANGELOG.md'].filter((page) => hash.test(textOf(page)))).toEqual([]);
+  expect(PAGES.filter((page) => hash.test(textOf(page)))).toEqual([]);
 });
 
-test('the generated reference covers every command and every diagnostic code', () => {
-  const page = textOf('docs/reference/generated/commands.md');
-  const hasHelp = ({ name }: { readonly name: string }) =>
-    page.includes(`\n## \`sameview ${name}\`\n`) && page.includes(`Usage: sameview ${name} `);
-  expect(COMMANDS.filter((command) => !hasHelp(command))).toEqual([]);
-  const index = textOf('docs/reference/generated/diagnostics.md');
-  expect(Object.keys(CODES).filter((code) => !index.includes(`\`${code}\``))).toEqual([]);
-});
-
-test('every page is linked from the list of all pages, or from the index of codes', () => {
-  const lists = ['docs/README.md', 'docs/reference/generated/diagnostics.md'];
-  const pages = PAGES.filter((page) => !page.endsWith('README.md'));
-  const linked = lists.flatMap((list) =>
-    Array.from(textOf(list).matchAll(/\]\(([^)#]+)/g), ([, link]) => join(dirname(list), link!)),
-  );
-  expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
-});
-
-test('every @lemma tag in the kernel is listed in trusted-code.md with its file', () => {
+test('every @lemma tag in the kernel is listed in trust.md with its file', () => {
   const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
   const tagged = kernel
     .filter((file) => file.endsWith('.ts'))
@@ -89,7 +101,7 @@ test('every @lemma tag in the kernel is listed in trusted-code.md with its file'
         }),
       ),
     );
-  const rows = textOf('docs/reference/trusted-code.md')
+  const rows = textOf('docs/trust.md')
     .split(/\n(?! )/)
     .filter((item) => /^- \*\*L\d\*\*/.test(item));
   const missing = tagged.filter(

@@ -17,6 +17,9 @@ import { printed } from './shell.js';
 const BLOCK = /^```(text|ts|json|python|diff|console) ?(\S*)\n([\s\S]*)^```$/m;
 const BLOCKS = /^(```(?:text|ts|json|python|diff|console) ?\S*\n[\s\S]*?^```$)/m;
 
+/** The time that a scenario took, which differs on every run. */
+const DURATION = / \(\d+\.\d s\)$/gm;
+
 /**
  * A page of the documentation as it would be if written today: every ```console block with what its
  * commands print. A block such as ```text NAME or ```python NAME creates a file for the commands
@@ -68,7 +71,7 @@ async function rerun(body: string, folder: string): Promise<string> {
   let fresh = '';
   for (const [command] of body.matchAll(/^\$ .*(?:(?<=\\)\n.*)*\n/gm)) {
     const line = command.slice(2, -1).replace(/\\\n */g, '');
-    fresh += command + folded(await printed(line, folder));
+    fresh += command + folded((await printed(line, folder)).replace(DURATION, ''));
   }
   return fresh;
 }

@@ -18,7 +18,7 @@ const replay = (name: string, ...options: string[]) =>
   sameview(['scenarios', `${folder}/${name}`, ...options]);
 
 const PROOFS = {
-  readme: /```text proof.chain\n(.*?)```/s.exec(readFileSync(`${ROOT}README.md`, 'utf8'))![1]!,
+  readme: /```text general.chain\n(.*?)```/s.exec(readFileSync(`${ROOT}README.md`, 'utf8'))![1]!,
   'two-crashes': readFileSync(`${ROOT}examples/slides/two-crashes.chain`, 'utf8'),
   plain: (await sameview('generate -n 3 -f 1')).stdout,
 };
