@@ -8,6 +8,11 @@ import { PositionBar } from '../../explorer/browser/widgets/position-bar.js';
 import { clamp } from '../../explorer/position.js';
 import type { SteppedSubject } from '../../explorer/subject/subject.js';
 import { formatFragment, parseFragment } from '../../explorer/url-fragment.js';
+import {
+  LOWER_BOUND_TERMS,
+  RECOVERY_TERMS,
+  REPLICATION_TERMS,
+} from '../../explorer/views/glossary-terms.js';
 import { ringView, runView, type StepView } from './step-views.js';
 
 /*
@@ -21,7 +26,7 @@ const PADDING = 40;
 /** Up to this width, the style sheet stacks the panes vertically and the page scrolls. */
 const NARROW = 960;
 
-const subject = openPage();
+const subject = openPage([LOWER_BOUND_TERMS, RECOVERY_TERMS, REPLICATION_TERMS]);
 if ('steps' in subject)
   showSteps(subject, subject.kind === 'run' ? runView(subject) : ringView(subject));
 

@@ -2,6 +2,7 @@ import { refutedIn } from '../embedded-chain.js';
 import { hasLesson, LARGER } from '../lesson/scenes.js';
 import type { ChainSubject } from '../subject/subject.js';
 import { currentFragment, modeOf } from '../url-fragment.js';
+import { LOWER_BOUND_TERMS } from '../views/glossary-terms.js';
 import { editMode } from './editing/edit-mode.js';
 import { AddressBar } from './frame/address-bar.js';
 import { hasEditor, type Mode, modeLink, openPage } from './frame/page-frame.js';
@@ -20,7 +21,7 @@ else open();
  * first use.
  */
 function open(): void {
-  const embedded = openPage();
+  const embedded = openPage([LOWER_BOUND_TERMS]);
   if ('steps' in embedded) return;
   const addressBar = new AddressBar((hash) => currentFragment(hash, failureHash(embedded)));
   const start = embedded.kind === 'generated' ? embedded.opensOn : undefined;

@@ -8,7 +8,8 @@ export interface Term {
 /** The terms of one subject. */
 export interface TermGroup {
   readonly title: string;
-  readonly terms: readonly Term[];
+  /** Each key lists a term's names, separated by commas. */
+  readonly meanings: Readonly<Record<string, string>>;
 }
 
 /** A text fragment. `term` is set if the fragment is a glossary term. */
@@ -17,28 +18,11 @@ export interface ExplainedPart {
   readonly term: Term | undefined;
 }
 
-/** Parses the documentation's glossary, which has a table of terms and meanings per heading. */
-export function parseGlossary(markdown: string): readonly TermGroup[] {
-  return markdown
-    .split(/^## /m)
-    .slice(1)
-    .map((section) => {
-      const [title = '', ...lines] = section.split('\n');
-      const rows = lines.filter((line) => line.startsWith('|')).map(cellsOf);
-      return {
-        title,
-        terms: rows.slice(2).map(([names = '', meaning = '']) => termOf(names, meaning)),
-      };
-    });
-}
-
-function cellsOf(row: string): readonly string[] {
-  const cells = row.split(/(?<!\\)\|/).slice(1, -1);
-  return cells.map((cell) => cell.trim().replaceAll('\\|', '|'));
-}
-
-function termOf(names: string, meaning: string): Term {
-  return { names: names.split(', '), meaning };
+export function termsOf({ meanings }: TermGroup): readonly Term[] {
+  return Object.entries(meanings).map(([names, meaning]) => ({
+    names: names.split(', '),
+    meaning,
+  }));
 }
 
 /** Finds the first occurrence of each glossary term in a text, in singular or plural form. */

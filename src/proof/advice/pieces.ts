@@ -6,6 +6,8 @@ import type { ChainCheckOptions } from '../check/options.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { linesIn } from '../fix/draft.js';
 
+// A piece is a part of a chain that no ~ or ≈ joins to the rest.
+
 /**
  * Reads a chain whose pieces do not join as separate statements, which finds their first false
  * link, or else the missing one. Undefined for any other error, and if the lines only lack their ~.

@@ -1,20 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { Explainer, parseGlossary } from '../../../src/explorer/views/glossary.js';
+import { Explainer, termsOf } from '../../../src/explorer/views/glossary.js';
+import * as groups from '../../../src/explorer/views/glossary-terms.js';
 
-const SOURCE = 'docs/reference/glossary.md';
-const groups = parseGlossary(readFileSync(SOURCE, 'utf8'));
-const terms = groups.flatMap((group) => group.terms);
+const terms = Object.values(groups).flatMap(termsOf);
 
-describe('the glossary of the documentation', () => {
-  test('has a group of terms for each topic, each term with its meaning', () => {
-    expect(groups.map(({ title }) => title)).toEqual([
-      'The lower bound',
-      'Figures',
-      'Checks and scenarios',
-      'Rollback-recovery',
-      'State machine replication',
-    ]);
+describe('the explorer’s glossary', () => {
+  test('gives each term its names and its meaning', () => {
     expect(terms.find(({ names }) => names[0] === 'view')?.names).toEqual(['view', 'α|p']);
     expect(terms.length).toBeGreaterThan(40);
     expect(terms.every(({ names, meaning }) => names[0] !== '' && meaning.length > 5)).toBe(true);

@@ -1,7 +1,8 @@
 import type { ChainSubject, PageSubject } from '../../subject/subject.js';
+import type { TermGroup } from '../../views/glossary.js';
 import { type Child, each, h, label } from '../dom.js';
 import { listenTo } from '../keys.js';
-import { toggleGlossary } from '../views/glossary-panel.js';
+import { setGlossary, toggleGlossary } from '../views/glossary-panel.js';
 import { button, themeButton } from '../widgets/controls.js';
 import { type Downloadable, downloadMenu } from '../widgets/download.js';
 import { embeddedText } from './embedded.js';
@@ -10,7 +11,8 @@ import { type HelpPage, helpButton } from './help.js';
 /**
  * Performs the setup common to all pages, and returns the chain, run or ring embedded in this one.
  */
-export function openPage(): PageSubject {
+export function openPage(glossary: readonly TermGroup[]): PageSubject {
+  setGlossary(glossary);
   listenTo(document.body, { g: toggleGlossary });
   return JSON.parse(embeddedText('subject')) as PageSubject;
 }

@@ -1,11 +1,15 @@
-import source from '../../../../docs/reference/glossary.md';
 import { once } from '../../../support/collections/lazy.js';
-import { Explainer, parseGlossary, type Term } from '../../views/glossary.js';
+import { Explainer, type Term, type TermGroup, termsOf } from '../../views/glossary.js';
 import { h, label } from '../dom.js';
 import { onKeys } from '../keys.js';
 import { button, textButton } from '../widgets/controls.js';
 
-const GROUPS = parseGlossary(source);
+let groups: readonly TermGroup[] = [];
+
+/** Chooses the page's terms. Call it before anything is rendered. */
+export function setGlossary(glossary: readonly TermGroup[]): void {
+  groups = glossary;
+}
 
 /** The glossary panel, which stays open while the reader navigates. */
 class GlossaryPanel {
@@ -20,9 +24,9 @@ class GlossaryPanel {
       'aside',
       { class: 'glossary', 'aria-label': 'Glossary', hidden: true },
       h('div', { class: 'glossary-head' }, this.#title, close),
-      ...GROUPS.flatMap(({ title, terms }) => [
-        h('h3', {}, title),
-        h('dl', {}, ...terms.map((term) => this.#entry(term))),
+      ...groups.flatMap((group) => [
+        h('h3', {}, group.title),
+        h('dl', {}, ...termsOf(group).map((term) => this.#entry(term))),
       ]),
     );
     this.#element.addEventListener('keydown', onKeys({ Escape: () => this.close() }));
@@ -62,16 +66,18 @@ export function toggleGlossary(): void {
   thePanel().toggle();
 }
 
-const EXPLAINER = new Explainer(GROUPS.flatMap(({ terms }) => terms));
+const theExplainer = once(() => new Explainer(groups.flatMap(termsOf)));
 
 /**
  * Renders text in which glossary terms have a tooltip and open the glossary when clicked. Symbols
  * are formatted with `label`.
  */
 export function explained(text: string): readonly Node[] {
-  return EXPLAINER.parts(text).flatMap(({ text: words, term }) => {
-    if (term === undefined) return label(words);
-    const onclick = (): void => thePanel().open(term.names[0]);
-    return [textButton(words, onclick, { class: 'term', title: term.meaning })];
-  });
+  return theExplainer()
+    .parts(text)
+    .flatMap(({ text: words, term }) => {
+      if (term === undefined) return label(words);
+      const onclick = (): void => thePanel().open(term.names[0]);
+      return [textButton(words, onclick, { class: 'term', title: term.meaning })];
+    });
 }
