@@ -11,8 +11,12 @@
  * The other exports are the parts that most programs need besides. The rest is in the entry points
  * `sameview/kernel`, `/chain`, `/refute`, `/recovery`, `/replication`, `/draw` and `/commands`.
  *
- * Processes and executions count from 0, and rounds from 1. See docs/reference/library.md for an
- * example of every export.
+ * Processes and executions count from 0, and rounds from 1. Apart from those six, functions report
+ * bad input as a value, so an exception means a bug in the caller or in sameview. All data is plain
+ * and readonly. Readers accept a string, bytes or a stream.
+ *
+ * In a browser, this module lacks the deprecated names, `similarity`, and the exports for
+ * algorithms, recovery and replication.
  *
  * @module sameview
  */

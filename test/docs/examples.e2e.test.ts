@@ -12,12 +12,12 @@ const OPTIONS = {
 };
 
 // An example with a wrong field still runs, and prints something. `npm run build` writes the types.
-test('the examples in the library reference pass type checking', () => {
+test('the library’s examples pass type checking', () => {
   const examples = new Map<string, string>(
-    readdirSync(`${ROOT}docs/reference`, { recursive: true, encoding: 'utf8' })
-      .filter((page) => /^library.*\.md$/.test(page))
-      .flatMap((page) => {
-        const path = `${ROOT}docs/reference/${page}`;
+    ['docs', 'test/docs/transcripts']
+      .flatMap((folder) => readdirSync(ROOT + folder).map((page) => `${ROOT}${folder}/${page}`))
+      .filter((path) => /\/library[\w-]*\.md$/.test(path))
+      .flatMap((path) => {
         const blocks = readFileSync(path, 'utf8').matchAll(/^```ts (\S+)\n([\s\S]*?)^```$/gm);
         return Array.from(blocks, ([, name, code]) => [`${path}/${name}`, code!] as const);
       }),

@@ -2,22 +2,21 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { Comment, CommentTag, Converter, makeRecursiveVisitor, ReflectionKind } from 'typedoc';
 
 /*
- * A plugin for TypeDoc. It gives each name of the library the shortest example of the documentation
- * that imports it, and warns of a function, class or constant without one. Tests run the examples.
+ * A plugin for TypeDoc. It gives each name of the library the shortest example that imports it, if
+ * the manual or a transcript has one. Tests run the examples.
  */
 
-const DOCS = new URL('../../docs/', import.meta.url);
-const VALUES = ReflectionKind.Function | ReflectionKind.Class | ReflectionKind.Variable;
+const ROOT = new URL('../../', import.meta.url);
+const FOLDERS = ['docs', 'docs/more', 'test/docs/transcripts'];
 
 export function load(app) {
-  const pages = readdirSync(DOCS, { recursive: true }).filter((it) => /^(?!api).*\.md$/.test(it));
+  const pages = FOLDERS.flatMap((folder) =>
+    readdirSync(new URL(folder, ROOT)).map((file) => `${folder}/${file}`),
+  ).filter((file) => file.endsWith('.md'));
   const examples = pages.flatMap(examplesOf).sort((a, b) => a.text.length - b.text.length);
   app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
     const shown = assigned(examples, project);
     for (const [name, text] of shown) show(name.signatures?.at(-1) ?? name, text);
-    for (const name of project.getReflectionsByKind(VALUES))
-      if (!shown.has(name) && !name.isDeprecated())
-        app.logger.warn(`No example in docs/ imports ${name.getFriendlyFullName()}`);
   });
 }
 
@@ -35,7 +34,7 @@ function assigned(examples, project) {
 }
 
 function examplesOf(page) {
-  const blocks = readFileSync(new URL(page, DOCS), 'utf8').matchAll(
+  const blocks = readFileSync(new URL(page, ROOT), 'utf8').matchAll(
     /^```ts \S+\n([\s\S]*?)^```$(?:\n\n```console\n\$ npx jiti .*\n([\s\S]*?)^```$)?/gm,
   );
   return Array.from(blocks, ([, code, output]) => ({

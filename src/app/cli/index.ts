@@ -19,7 +19,10 @@ export type { FileNote } from '../program/respond.js';
 
 /** The environment in which a command line runs. */
 export interface CommandOptions {
-  /** In-memory files, keyed by path. If given, commands never read or write the disk. */
+  /**
+   * In-memory files, keyed by path. If given, commands never read or write the disk, and only
+   * bundled algorithms run.
+   */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
   readonly stdin?: string | Uint8Array | AsyncIterable<Uint8Array>;
   /** Stops the command; the promise is then rejected with the signal's reason. */
@@ -35,6 +38,9 @@ export interface CommandResult extends Captured {
 /**
  * Runs a command line such as `generate -n 3 -f 1 | check -`, or one command given as an array of
  * arguments. Prints nothing. Invalid input gives a result with exit code 2, not an exception.
+ *
+ * A pipeline's commands run one after another, and each in-memory output is limited to 256 MiB.
+ * `scenarios` and `lsp` are not available.
  * @throws SyntaxError if the line uses shell syntax other than quotes and `|`
  */
 export async function sameview(

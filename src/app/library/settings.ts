@@ -1,6 +1,10 @@
 import type { AgreementProblem, Failures } from '../../kernel/model/model.js';
 
-/** The options that all six functions share. A `Model` is a valid value. */
+/**
+ * The options that all six functions share. A `Model` is a valid value. A likely misspelling, such
+ * as `round` for `rounds`, is an error unless the correct spelling would change nothing. `check`,
+ * `verify` and `draw` also reject any other key that none of the six functions has.
+ */
 export interface ModelSettings {
   /** The number of processes. A name such as α_1^0 needs it, unless a proof states it. */
   readonly n?: number | undefined;

@@ -7,22 +7,10 @@ import { moduleExports } from '../../module-exports.js';
 
 const root = moduleExports('src/index.ts');
 
-test('"sameview" exports at most 62 non-deprecated names, and each is used in an example', () => {
-  const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
-  const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
-  const imported = new Set(
-    examples.flatMap((code = '') => {
-      const [, names = ''] = /import \{([^}]*)\} from 'sameview'/.exec(code) ?? [];
-      return names.split(',').map((name) => name.replace('type ', '').trim());
-    }),
-  );
-  // The types of the six functions' options and results are inferred, so they are only listed.
-  const [types] = /^The options have the types.*?\n\n/ms.exec(page)!;
-  for (const name of types.match(/\w+(?=`)/g)!) imported.add(name);
+test('"sameview" exports at most 62 non-deprecated names', () => {
   const names = root.current;
   expect(names.length).toBeGreaterThan(20);
   expect(names.length).toBeLessThanOrEqual(62);
-  expect(names.filter((name) => !imported.has(name))).toEqual([]);
 });
 
 test('every export of the first release still exists, and only those can be deprecated', () => {

@@ -19,7 +19,7 @@ import { sameview } from '../cli/sameview.js';
 /* The manual's example, in a project that has the packed package and no configuration. */
 
 const EXAMPLE = /^```ts bound.test.ts\n(.*?)^```/ms.exec(
-  readFileSync(`${ROOT}docs/reference/library.md`, 'utf8'),
+  readFileSync(`${ROOT}docs/library.md`, 'utf8'),
 )![1]!;
 const project = mkdtempSync(join(tmpdir(), 'sameview-package-'));
 const write = (name: string, text: string) => writeFileSync(join(project, name), text);

@@ -59,7 +59,10 @@ import { WAIVERS } from '../../../topics/algorithms/report/refute/side-effects.j
 /** Options for `expectCorrect`. Only `n` and `f` are required. */
 export interface Expectation<State = unknown>
   extends Omit<Request, 'method' | 'explain' | 'overview'> {
-  /** Default: `exhaustive`. With `random`, the test passes if no sampled execution fails. */
+  /**
+   * Default: `exhaustive`. With `random`, the test passes if no sampled execution fails. `proof`
+   * follows the lower bound's chain, and so can only refute.
+   */
   readonly method?: Method['kind'];
   /** Maximum number of states (default: no limit), or of random executions (default: 10,000). */
   readonly limit?: number;
@@ -74,10 +77,14 @@ export interface Expectation<State = unknown>
   readonly unconditional?: boolean;
   /**
    * Extra `always` and `sometimes` checks, for JavaScript and TypeScript only. With these, even a
-   * file runs in the test's thread.
+   * file runs in the test's thread, because functions cannot be sent to another process. To keep
+   * it isolated, put the checks in the algorithm.
    */
   readonly checks?: readonly AlgorithmCheck<State>[];
-  /** Runs only this execution, such as "0111 p0@1:p1" or, if Byzantine, "0111 p0*1:p1=0". */
+  /**
+   * Runs only this execution, such as "0111 p0@1:p1" or, if Byzantine, "0111 p0*1:p1=0". Any
+   * `sometimes` checks are skipped.
+   */
   readonly execution?: string | Execution;
   /** Aborts the search and rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -92,6 +99,9 @@ export interface Expectation<State = unknown>
 /**
  * Checks an algorithm in every execution of the model, without blocking the thread. By default it
  * checks agreement, validity and termination.
+ *
+ * An object runs in the test's thread, where the runner's mocks apply. For a path, the runner's
+ * watch mode sees changes only if the test also imports the file.
  * @param algorithm an algorithm object, or a reference that runs in a separate process: the path or
  * URL of a module or Python file (`#name` selects an export or class), or `exec:COMMAND`
  * @throws NotCorrect with a diagram of the shrunk counterexample
