@@ -5,7 +5,7 @@ import { sideOf } from '../../tools/site/diff-block.js';
 import { tool } from '../tool.js';
 import { isOfTraces, refresh } from './refresh.js';
 
-const FOLDER = new URL('../../docs/reference/diagnostics/', import.meta.url);
+const FOLDER = new URL('../../src/support/input/explanations/', import.meta.url);
 const PAGES = readdirSync(FOLDER).filter((file) => file !== 'README.md');
 const FILE = /^```(text|ts|json|diff) (\S+)\n([\s\S]*?)^```$/gm;
 const COMMANDS = /^```sh\n([\s\S]*?)^```$/gm;

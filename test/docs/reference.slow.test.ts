@@ -1,8 +1,31 @@
+import { existsSync } from 'node:fs';
+import { posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { COMMANDS } from '../../src/app/program/command-list.js';
+import { CODES } from '../../src/support/input/codes.js';
 import { referencePages } from '../../tools/build/reference.js';
 import { ROOT } from '../folder.js';
 
-test.each(Object.entries(await referencePages()))(
-  'the generated page %s is up to date (npm run docs rewrites it)',
-  (name, text) => expect(text).toMatchFileSnapshot(`${ROOT}docs/reference/generated/${name}`),
-);
+const pages = await referencePages();
+
+test('the site’s reference covers every command', () => {
+  const page = pages['generated/commands.md']!;
+  const hasHelp = ({ name }: { readonly name: string }) =>
+    page.includes(`\n## \`sameview ${name}\`\n`) && page.includes(`Usage: sameview ${name} `);
+  expect(COMMANDS.filter((command) => !hasHelp(command))).toEqual([]);
+});
+
+test('the site’s reference covers every diagnostic code', () => {
+  const index = pages['generated/diagnostics.md']!;
+  expect(Object.keys(CODES).filter((code) => !index.includes(`\`${code}\``))).toEqual([]);
+});
+
+test('the site’s reference links only to pages that exist', () => {
+  const links = Object.entries(pages).flatMap(([page, text]) =>
+    Array.from(text.matchAll(/\]\((\.[^)#]+)/g), ([, link]) => posix.join(page, '..', link!)),
+  );
+  const exists = (link: string) =>
+    link in pages || existsSync(ROOT + posix.join('docs/reference', link));
+  expect(links.length).toBeGreaterThan(100);
+  expect(links.filter((link) => !exists(link))).toEqual([]);
+});

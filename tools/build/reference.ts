@@ -1,21 +1,21 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { CODES } from '../../src/support/input/codes.js';
 import { EARLIER_CODES } from '../../src/support/input/earlier-codes.js';
 import { TRACE_RULES } from '../../src/topics/replication/trace/paxos/rules.js';
 import { RAFT_RULES } from '../../src/topics/replication/trace/raft/rules.js';
+import { explanationPages, sectionsOf } from './explanations.js';
 import { declaredProgram, helpOf } from './program.js';
 
-const EXAMPLES = 'docs/reference/diagnostics';
-
-/**
- * The two reference pages that only repeat what the program knows: the help of every command, and
- * the index of diagnostic codes. They are committed, so that links to them work without a build.
- */
+/** The site's pages that repeat what `help` and `explain` print, by path from docs/reference/. */
 export async function referencePages(): Promise<Readonly<Record<string, string>>> {
+  const explanations = explanationPages().map(({ file, text }) => [
+    `diagnostics/${file}`,
+    text.replace(/\]\((?:\.\.\/)+docs\//g, '](../../'),
+  ]);
   return {
-    'commands.md': commandsPage(await declaredProgram()),
-    'diagnostics.md': diagnosticsPage(),
+    'generated/commands.md': commandsPage(await declaredProgram()),
+    'generated/diagnostics.md': diagnosticsPage(),
+    ...Object.fromEntries(explanations),
   };
 }
 
@@ -29,12 +29,7 @@ function commandsPage(program: CommandUnknownOpts): string {
 
 function diagnosticsPage(): string {
   const pages = new Map(
-    readdirSync(EXAMPLES).flatMap((page) =>
-      Array.from(
-        readFileSync(`${EXAMPLES}/${page}`, 'utf8').matchAll(/^## `(.*)`$/gm),
-        ([, code]) => [code!, page] as const,
-      ),
-    ),
+    explanationPages().flatMap(({ file, text }) => sectionsOf(text).map(([code]) => [code, file])),
   );
   const meanings = new Map<string, string>(Object.entries(CODES));
   const linked = (code: string): string =>

@@ -62,7 +62,7 @@ describe('verbs and nouns agree with their number', () => {
 
   slowTest('in command output in the docs, the scenarios and the error snapshots', async () => {
     const files = await Promise.all(
-      ['docs', 'scenarios', 'test'].map(async (folder) =>
+      ['docs', 'scenarios', 'test', 'src/support/input/explanations'].map(async (folder) =>
         (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`),
       ),
     );

@@ -32,7 +32,8 @@ export default defineConfig({
   srcExclude: [
     ...allBut('', ['README.md', 'CONTRIBUTING.md', 'docs', 'tools']),
     ...allBut('tools/', ['site']),
-    ...allBut('tools/site/', ['index.md']),
+    ...allBut('tools/site/', ['index.md', 'reference']),
+    'docs/api/**',
   ],
   outDir: './dist',
   rewrites: pageOf,
@@ -48,7 +49,7 @@ export default defineConfig({
   themeConfig: {
     search: { provider: 'local', options: { miniSearch: MINI_SEARCH } },
     headerLinks: HEADER_LINKS,
-    sidebar: sidebar(readFileSync(`${ROOT}docs/README.md`, 'utf8')),
+    sidebar: [...sidebar(readFileSync(`${ROOT}docs/README.md`, 'utf8')), referenceGroup()],
     outline: { level: [2, 3] },
   },
 });
@@ -72,6 +73,19 @@ function sidebar(list) {
         link: `/docs/${path.replace(/(?:README)?\.md$/, '')}`,
       })),
     }));
+}
+
+/** The pages that build.ts generates, to which the manual cannot link. */
+function referenceGroup() {
+  const itemsIn = (folder) =>
+    readdirSync(`${ROOT}tools/site/${folder}`).map((file) => ({
+      text: titleOf(`${ROOT}tools/site/${folder}/${file}`),
+      link: `/docs/${folder}/${file.replace(/\.md$/, '')}`,
+    }));
+  return {
+    text: 'Commands and errors',
+    items: ['reference/generated', 'reference/diagnostics'].flatMap(itemsIn),
+  };
 }
 
 function titleOf(page) {

@@ -16,7 +16,7 @@ const MOVED = { 'tools/site/index.md': 'index.md', 'README.md': 'overview.md' };
 
 /** Where a Markdown file of the repository is on the site. */
 export function pageOf(file) {
-  return MOVED[file] ?? file.replace(/README\.md$/, 'index.md');
+  return MOVED[file] ?? file.replace(/^tools\/site\//, 'docs/').replace(/README\.md$/, 'index.md');
 }
 
 /** What the pages need besides Markdown: see `changed`. */

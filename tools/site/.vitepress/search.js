@@ -17,14 +17,14 @@ const tokenize = (text) => {
 
 /**
  * The weight of a term in the section at `url`. Diagnostics repeat the field's words in their
- * headings, but a reader wants one only after seeing its code. Otherwise, guides come first.
+ * headings, but a reader wants one only after seeing its code. Otherwise, the main uses come first.
  */
 const boostDocument = (url, term, { title }) => {
   if (term.startsWith('#') && title.includes(term.slice(1))) return 4;
   if (/\/diagnostics\b/.test(url)) return 0.25;
-  if (/\/library\b/.test(url)) return 0.5;
-  if (/\/explanation\//.test(url)) return 0.8;
-  return /\/(?:tutorials|how-to)\//.test(url) ? 1.5 : 1;
+  if (/\/(?:library|generated)\b/.test(url)) return 0.5;
+  if (/\/(?:more|theory|trust)\b/.test(url)) return 0.8;
+  return url.includes('/docs/') ? 1.5 : 1;
 };
 
 /** In a short word, one wrong letter makes another word, as in "share" and "shard". */

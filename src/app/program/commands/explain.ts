@@ -3,10 +3,8 @@ import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { NO_RESULT } from '../../../commands/framework/declare/result.js';
-import type { Files } from '../../../commands/framework/host/files.js';
 import type { Answer } from '../../../report/answer.js';
 import { renderCodeList, renderExplanation } from '../../../report/explanation.js';
-import { readableText } from '../../../support/input/bytes.js';
 import { CODES, type Code } from '../../../support/input/codes.js';
 import { EARLIER_CODES } from '../../../support/input/earlier-codes.js';
 import { closest } from '../../../support/text/closest.js';
@@ -19,24 +17,21 @@ const EXAMPLES: readonly HelpExample[] = [
   ['List all codes', 'explain'],
 ];
 
-export const declare: Declare = (command, { files }, toAction) => {
+export const declare: Declare = (command, _context, toAction) => {
   withExamples(command, EXAMPLES)
     .description('Explains a diagnostic code: what it means, what causes it and how to fix it.')
     .argument('[code]', 'a code such as link.view-differs, or a group such as link')
-    .action(toAction(NO_RESULT, (code) => explain(code, files)));
+    .action(toAction(NO_RESULT, (code) => explain(code)));
 };
 
 const ALL_CODES = Object.keys(CODES) as readonly Code[];
-
-/** The pages in docs/reference/diagnostics, which have one section per code. */
-const PAGES = 'chains files proofs algorithms runs replication shards windows'.split(' ');
 
 const RULES: readonly (readonly [string, Partial<Record<Code, string>>])[] = [
   ['Paxos', TRACE_RULES],
   ['Raft', RAFT_RULES],
 ];
 
-async function explain(typed: string | undefined, files: Files): Promise<Answer> {
+function explain(typed: string | undefined): Answer {
   // A code that is copied from a diagnostic often includes the colon after it.
   const name = (typed ?? '').toLowerCase().replace(/[.:]$/, '');
   const code =
@@ -49,7 +44,7 @@ async function explain(typed: string | undefined, files: Files): Promise<Answer>
   const reasons = RULES.flatMap(([protocol, { [code]: reason }]) =>
     reason === undefined ? [] : [{ protocol, reason }],
   );
-  const manual = await manualEntry(code, files).catch(() => undefined);
+  const manual = explanations()[code];
   return {
     outcome: 'holds',
     text: ({ style }) => renderExplanation({ code, reasons, manual }, style),
@@ -61,15 +56,7 @@ function suggestion(name: string): string {
   return code ? `did you mean ${code}?` : 'run "sameview explain" to list all codes';
 }
 
-/** The code's section, without its heading and meaning. Rejects in a browser, which has no docs. */
-async function manualEntry(code: Code, files: Files): Promise<string | undefined> {
-  for (const page of PAGES) {
-    const path = createRequire(import.meta.url).resolve(`#diagnostics/${page}.md`);
-    const sections = readableText(await files.readWhole(path))
-      .replaceAll('\r\n', '\n')
-      .split(/^## /m);
-    const section = sections.find((it) => it.startsWith(`\`${code}\`\n`));
-    if (section !== undefined) return section.split('\n\n').slice(2).join('\n\n').trim();
-  }
-  return undefined;
+/** The build collects these texts from src/support/input/explanations. */
+function explanations(): Partial<Record<Code, string>> {
+  return createRequire(import.meta.url)('#explanations');
 }

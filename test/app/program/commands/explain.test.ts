@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sameview as inProcess } from '../../../../src/app/cli/index.js';
 import { CODES } from '../../../../src/support/input/codes.js';
 import { TRACE_RULES } from '../../../../src/topics/replication/trace/paxos/rules.js';
 import { RAFT_RULES } from '../../../../src/topics/replication/trace/raft/rules.js';
@@ -13,6 +14,11 @@ test('shows the meaning, an example and the fix', async () => {
   expect(text).toContain('    -~p2 000 p0@1-p2\n    +~p1 000 p0@1-p2\n');
   expect(text).toContain('    $ sameview check a.chain\n');
   expect(text).not.toMatch(/```|link\.no-witness/);
+});
+
+test('shows the same without a disk, as in the playground', async () => {
+  const { stdout } = await inProcess('explain link.view-differs', { files: {} });
+  expect(stdout).toBe(await explain('link.view-differs'));
 });
 
 test.each('usage proof.end algorithm.shape run.cycle story.step merge.gap window.end'.split(' '))(
