@@ -44,7 +44,9 @@ const test = {
       type: 'array',
       items: { type: 'string' },
       minItems: 1,
-      description: 'Standard properties, those of the rules, or "all" (default: consensus).',
+      description:
+        'Standard properties, those of the rules, or "all" (default: agreement, validity and ' +
+        'termination).',
     },
     agreement: integer(1, 'The number of different decisions that are allowed.'),
     ...questionProperties,

@@ -28,6 +28,12 @@ const part = {
     algorithm: algorithmSchema,
     model: { ...modelSchema, properties: { ...modelSchema.properties, n: sizes } },
     ...questionProperties,
+    problem: {
+      ...questionProperties.problem,
+      description:
+        'The problem that the chain is about. If the part states none, the chain is checked for ' +
+        'consensus with weak validity, and one that needs standard validity is left for review.',
+    },
     claim: {
       enum: ['bound', 'similar'],
       description: 'What the chain must prove (default: bound, unless there is from, to or links).',
