@@ -53,7 +53,16 @@ export async function checkInputs(
     throw firstError.error;
   }
   const combined = combinedAnswer(context, answers, inputs, request);
-  return withUnchecked(context, withErrors(combined, errors), unchecked);
+  return withUnchecked(context, withAdvice(withErrors(combined, errors), inputs), unchecked);
+}
+
+/** Adds the advice after the verdicts, because a folder's verdicts would push it off the screen. */
+function withAdvice(answer: CheckedProofs, { advice = [] }: ProofInputs): CheckedProofs {
+  if (advice.length === 0) {
+    return answer;
+  }
+  const notes = advice.map((text) => `note: ${text}\n`).join('');
+  return { ...answer, error: (screen) => `${answer.error?.(screen) ?? ''}${notes}` };
 }
 
 async function checkEach(

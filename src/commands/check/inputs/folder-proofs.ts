@@ -39,7 +39,7 @@ export async function listFolder(
   if (paths.length === 0 && errors.length === 0) {
     errors.push({ source: folder, error: noProofError(folder, policy, advice) });
   } else if (advice) {
-    await context.note(`note: ${visible(advice)}\n`);
+    return { paths, others, errors, advice: [visible(advice)] };
   }
   return { paths, others, errors };
 }

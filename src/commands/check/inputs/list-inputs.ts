@@ -42,5 +42,11 @@ export async function listInputs(
     return { ...listing, isGiven, namesFiles };
   }
   const { withEachFileOnce } = await import('./distinct-files.js');
-  return { ...(await withEachFileOnce(context.files, listing, operands)), isGiven, namesFiles };
+  const advice = listings.flatMap((listed) => listed.advice ?? []);
+  return {
+    ...(await withEachFileOnce(context.files, listing, operands)),
+    advice,
+    isGiven,
+    namesFiles,
+  };
 }

@@ -9,4 +9,6 @@ export interface Listing {
   readonly others: readonly UncheckedFile[];
   /** The errors that are known before any check, such as a folder without a proof. */
   readonly errors: readonly InputError[];
+  /** What to run instead, if a folder with proofs has scenarios. */
+  readonly advice?: readonly string[];
 }

@@ -33,6 +33,12 @@ test.each([
   });
 });
 
+test('check FOLDER ends with the advice to replay its scenarios', async () => {
+  write('a.chain', `# expect: rejected\n${CHAIN}`);
+  write('notes.txt', 'not a proof');
+  expect((await sameview(['check', folder])).stderr).toMatch(/run: sameview scenarios .*\n$/);
+});
+
 posixTest('check FOLDER fails on a symbolic link to a proof that is gone', async () => {
   write('a.chain', CHAIN);
   symlinkSync(join(folder, 'moved.chain'), join(folder, 'b.chain'));
