@@ -4,10 +4,11 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { modelValues } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
-import { formatPattern } from '../../model/notation/pattern.js';
+import { formatName, formatPattern } from '../../model/notation/pattern.js';
 import { firstErrorOf } from '../../proof/advice/advise.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
+import { someNames } from '../../proof/check/known-names.js';
 import { knownPattern } from '../../proof/check/places.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { quote } from '../../support/text/json.js';
@@ -64,7 +65,14 @@ export function onlyMember(text: string, definitions: Definitions): FamilyMember
 /** The executions that a name or a family stands for. @throws CommandError if there are none */
 export function membersOf(text: string, definitions: Definitions): readonly FamilyMember[] {
   const pattern = knownPattern(text, definitions);
-  if (pattern === undefined) throw usageError(`the file does not define ${quote(text)}`);
+  if (pattern === undefined) {
+    const names = [...definitions.all.map(({ name }) => formatName(name)), 'α^i', 'α_j^i', 'β_j^i'];
+    throw usageError(
+      `the file does not define ${quote(text)}`,
+      `known names include ${someNames(names)}`,
+    );
+  }
+
   const { model, first, assignments } = definitions;
   const members: FamilyMember[] = [];
   try {

@@ -60,8 +60,20 @@ test('reading an excerpt returns "too-long" if it exceeds the limit on execution
 
 test('a range past the end of the chain reports the index of the last execution', async () => {
   const model = { n: 3, f: 1, rounds: 1 };
-  expect(await read(FILE, 0n, 4n)).toEqual({ kind: 'beyond-end', model, last: 3n, missing: 4n });
-  expect(await read(FILE, 7n, 8n)).toEqual({ kind: 'beyond-end', model, last: 3n, missing: 8n });
+  expect(await read(FILE, 0n, 4n)).toEqual({
+    kind: 'beyond-end',
+    model,
+    labels: [],
+    last: 3n,
+    missing: 4n,
+  });
+  expect(await read(FILE, 7n, 8n)).toEqual({
+    kind: 'beyond-end',
+    model,
+    labels: [],
+    last: 3n,
+    missing: 8n,
+  });
 });
 
 /** A chain that goes back and forth between two executions, with a wrong witness in one link. */

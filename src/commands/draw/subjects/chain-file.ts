@@ -46,7 +46,7 @@ export async function readChainFile(
     case 'too-long':
       throw tooLongError(read, request);
     case 'beyond-end':
-      throw outOfRangeError(read.missing, read.last);
+      throw outOfRangeError(read.missing, read.last, read.labels);
     case 'reversed':
       throw usageError('--strip ends before it starts');
   }

@@ -74,7 +74,8 @@ function parseRow(operand: string): readonly TypedStep[] {
   const invalid = row.find(
     ({ text }) => parseLeniently(text, { model: {} }).syntax.kind === 'invalid',
   );
-  if (invalid) {
+  // A bare word is more likely an unknown name than a file, and its error lists the known names.
+  if (invalid && !/^\p{L}+$/u.test(operand)) {
     throw usageError(
       row.length > 1
         ? `expected an execution on each side of ~, found ${quote(invalid.text)}`
