@@ -90,11 +90,13 @@ async function withoutHelpCommand(
   program: CommandUnknownOpts,
   context: UsageContext,
 ): Promise<readonly string[]> {
-  const [first, ...path] = argv;
-  if (first !== 'help' || path.length === 0) {
+  const [first, ...words] = argv;
+  if (first !== 'help' || words.length === 0) {
     return argv;
   }
 
+  // `help` has no page of its own, and is described in that of its parent.
+  const path = words.filter((word) => !['help', '-h', '--help'].includes(word));
   let parent = program;
   for (const name of path) {
     const command = parent.commands.find((it) => it.name() === name);

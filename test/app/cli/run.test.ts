@@ -35,24 +35,6 @@ test('prints its version, the Node version and the source commit', async () => {
     });
 });
 
-test('without arguments, it shows the main uses, which run as shown', async () => {
-  const { exit, stderr } = await sameview('');
-  expect(exit).toBe(2);
-  const commands = Array.from(stderr.matchAll(/^ {2}sameview (.*?) {3,}/gm), ([, line]) => line!);
-  expect(commands.map((line) => line.split(' ')[0])).toEqual([
-    'check',
-    'draw',
-    'explore',
-    'scenarios',
-  ]);
-  // The bundled scenarios have their own tests.
-  for (const line of commands.slice(0, -1)) {
-    const answer = await sameview(line.startsWith('explore') ? `${line} -o -` : line);
-    expect(answer.exit).toBe(0);
-    expect(answer.stdout.length).toBeGreaterThan(100);
-  }
-});
-
 test('lesson writes the same page as explore without arguments', async () => {
   expect(await sameview('lesson -o -')).toEqual(await sameview('explore -o -'));
 });

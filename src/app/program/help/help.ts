@@ -4,12 +4,15 @@ import { examplesSection } from '../../../commands/framework/declare/examples.js
 import { traitsOf } from '../../../commands/framework/declare/option.js';
 import { GROUPS } from '../../../commands/framework/declare/option-traits.js';
 
-/** Opens the main help, and is printed when no command is given. */
-export const GET_STARTED = `Get started:
-  sameview check -n 3 -f 1     generate the proof for one crash, and check it
-  sameview draw -n 3 -f 1      draw its chain of executions
-  sameview explore -n 4 -f 2   open a larger proof in your browser
-  sameview scenarios           replay the bundled examples
+/** Opens `sameview`, `-h` and `--help`. The README starts with the same commands. */
+export const GET_STARTED = `Check a proof:
+  sameview generate -n 3 -f 1 -o proof.chain
+  sameview check proof.chain
+  sameview verify proof.chain -n 3 -f 1
+Draw an assignment:
+  sameview draw proof.chain --blank-witnesses -o question.svg
+Check scenarios in CI:
+  sameview scenarios slides
 `;
 
 const { prototype: standard } = Help;
@@ -20,13 +23,13 @@ const SHORT_EXAMPLES = 3;
 /** How every help page is laid out: examples first, then subcommands or grouped options. */
 export const HELP_LAYOUT: HelpConfiguration = {
   formatHelp(command: CommandUnknownOpts, help: Help): string {
-    const examples = command.parent === null ? `${GET_STARTED}\n` : examplesSection(command);
+    const opening = command.parent === null ? `${GET_STARTED}\n` : '';
     const text = standard.formatHelp
       .call(help, command, help)
-      .replace(/^(?=[A-Z].*:\n {2})/m, () => examples);
+      .replace(/^(?=[A-Z].*:\n {2})/m, () => examplesSection(command));
     if (command.commands.length === 0) return text;
     // Commander lists options before subcommands, but the subcommands matter more.
-    return text.replace(/^(Options:\n(?: .*\n)+)\n([\s\S]*)/m, '$2\n$1');
+    return opening + text.replace(/^(Options:\n(?: .*\n)+)\n([\s\S]*)/m, '$2\n$1');
   },
   groupItems: (all, visible, groupOf) => inHelpOrder(standard.groupItems(all, visible, groupOf)),
   subcommandTerm: (command) => command.name(),
@@ -48,33 +51,17 @@ export function useShortHelp(command: CommandUnknownOpts, manual = "sameview's f
   });
 }
 
-/** The commands for the three main uses, each with its usual arguments. */
-const MAIN_USES = `Check a proof:
-  sameview check mine.chain            check a chain or a proof
-  sameview verify mine.chain -f 1      require a finished proof of the bound
-  sameview new chain -o mine.chain     start one of your own
-  sameview generate -n 3 -f 1          write the textbook's chain
-  sameview explore mine.chain          step through a proof in your browser
-
-Draw it, and set an assignment:
-  sameview draw mine.chain -o a.svg    draw a chain, a link or an execution
-  sameview worksheet -o sheet.html     create a worksheet or its solution
-  sameview grade SEED FOLDER           grade students' submissions
-
-Keep it checked in CI:
-  sameview scenarios ./proofs          compare files with their expected results
-`;
-
 function mainSummary(program: CommandUnknownOpts, manual: string): string {
   const others = program.commands
     .map((command) => command.name())
-    .filter((name) => !MAIN_USES.includes(`sameview ${name} `));
-  return `Usage: sameview [options] [command]
+    .filter((name) => !GET_STARTED.includes(`sameview ${name} `));
+  return `${GET_STARTED}
+Usage: sameview [options] [command]
 
 Generates, checks and draws the proof that consensus needs f+1 rounds.
 
-${MAIN_USES}
 ${new Help().boxWrap(`Other commands: ${others.join(', ')}`, 80)}
+
 Run "sameview COMMAND -h" for its options, "sameview help notation" for the
 notation, or "sameview --help" for the full help.
 The manual is in ${manual}
