@@ -29,7 +29,7 @@ import { findProof } from './proof/find-proof.js';
 const FORMATS = ['chain', 'json', 'ndjson'] as const;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Fill the gap in a sketch', 'expand "alpha^0 ~ ... ~ alpha^1" -n 3 -f 1'],
+  ['Fill the gap in a sketch', 'expand "alpha^0 ≈ alpha^1" -n 3 -f 1'],
   ['Write the chain for the model declared in the proof', 'expand textbook.proof'],
   ['Write the chain for another model', 'expand textbook.proof -n 4 -f 2 -o textbook.chain'],
   [

@@ -13,12 +13,13 @@ A sketch, an unfinished chain, too few rounds and any warning all fail, with eve
 Comments such as "# expect" never change the verdict. Use "sameview scenarios" to replay them.
 In a folder, a proof is found by its extension or by its header. Hidden folders and node_modules
 are skipped, unless you name them.
+--format json is the same as --json.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Require the whole bound for one size', 'verify mine.chain -n 3 -f 1'],
-  ['Verify every proof in a folder, for several sizes', 'verify ./proofs -n 3..8'],
-  ['Verify a chain from a pipe', 'generate -n 4 -f 2 | sameview verify -'],
+  ['Verify every proof in a folder, for several sizes', 'verify ./proofs -n 3..8 -f 1'],
+  ['Verify a chain from a pipe', 'generate -n 4 -f 2 | sameview verify - -n 4 -f 2'],
 ];
 
 export const declare: Declare = (command, context, toAction) => {

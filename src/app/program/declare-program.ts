@@ -71,8 +71,7 @@ const STRICT_CHECK =
 function addSharedOptions(command: Command): void {
   const writesFile = command.options.some((declared) => traitsOf(declared).path === 'output');
   if (writesFile) {
-    const description = 'allow overwriting an input file or a read-only file';
-    command.addOption(option('--force', description, { group: 'output' }));
+    command.addOption(forceOption(command.name()));
   }
 
   const readsFile = command.registeredArguments.some((it) => traitsOf(it).path === 'input');
@@ -88,6 +87,16 @@ function addSharedOptions(command: Command): void {
 
   groupOptions(command);
   addHiddenAliases(command);
+}
+
+function forceOption(commandName: string): Option {
+  if (commandName === 'check') {
+    const description =
+      'let --fix or --result overwrite a read-only file, or --result an input file';
+    return option('--force', description, { group: 'input' });
+  }
+  const target = commandName === 'new' ? 'an existing file' : 'an input file or a read-only file';
+  return option('--force', `allow overwriting ${target}`, { group: 'output' });
 }
 
 /** Adds options such as `--n`, which parse and store their value as the original does. */

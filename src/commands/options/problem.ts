@@ -2,7 +2,7 @@ import type { Command, OptionValues } from '@commander-js/extra-typings';
 import { PROBLEM_NAMES } from '../../model/problem/question.js';
 import { oneOf } from '../framework/declare/option-spec.js';
 import { type QuestionOptions, questionIn } from '../model/question.js';
-import { PROBLEM_OPTIONS, VALIDITY_HELP } from './specs/problem.js';
+import { PROBLEM_OPTIONS, validityHelp } from './specs/problem.js';
 import { withOptions, withTable } from './with-options.js';
 
 const WITH_INTEGRITY = {
@@ -13,18 +13,17 @@ const WITH_INTEGRITY = {
 
 /**
  * Adds the options that select a problem, for chains and algorithms alike.
- * @param aboutDefault a sentence that names the default validity, unless it is that of a chain
+ * @param aboutDefault a phrase that names the default validity, unless it is that of a chain
  */
 export function withQuestion<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
   aboutDefault?: string,
 ): Command<A, O & Readonly<QuestionOptions>, G> {
   const { problem, validity } = PROBLEM_OPTIONS;
-  const description = aboutDefault ? `${VALIDITY_HELP}. ${aboutDefault}` : validity.description;
   withTable(command, {
     ...PROBLEM_OPTIONS,
     problem: ['refute', 'run'].includes(command.name()) ? WITH_INTEGRITY : problem,
-    validity: { ...validity, description },
+    validity: { ...validity, description: validityHelp(aboutDefault) },
   });
   return askingQuestion(command);
 }

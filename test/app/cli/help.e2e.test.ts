@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../../src/app/program/command-list.js';
 import { commandLineFault, commandsOf } from '../../../src/scenario/command-line.js';
-import { sharedFolder } from '../../folder.js';
+import { emptyFolder } from '../../folder.js';
 import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
 import { helpsOf } from './helps.js';
 import { pipeline } from './pipeline.js';
@@ -11,7 +11,7 @@ import { sameview } from './sameview.js';
 
 searchInTestProcess();
 
-const folder = sharedFolder();
+const folder = emptyFolder();
 
 /** The command lines in the "Examples" section. */
 function examplesIn(help: string): readonly string[] {
@@ -25,14 +25,34 @@ function cannotRunHere(line: string): boolean {
   return needsBrowser || / --(watch|inspect)\b/.test(line) || commandLineFault(line) !== undefined;
 }
 
-/** Runs an example. If it names one of the reader's own files, only its usage is checked. */
+/** Creates the files that the examples take to be the reader's own. */
+async function writeProofs(): Promise<void> {
+  mkdirSync(join(folder, 'proofs'));
+  const lines = [
+    'generate -n 3 -f 1 -o mine.chain',
+    'generate -n 3 -f 1 --format proof -o textbook.proof',
+    'generate -n 3 -f 1 --format proof -o proofs/textbook.proof',
+  ];
+  for (const line of lines) expect((await pipeline([line.split(' ')], folder)).exit).toBe(0);
+}
+
+/** What an example may say on standard error: where its output is, and what to run next. */
+const PROGRESS = /^(Wrote |Replay it| {2}sameview ).*\n/gm;
+
+/** Notes that describe the very thing that an example asks for. */
+const EXPECTED_NOTE = /^note: (this is a sketch|with --logged|.* folds the repeated steps).*\n/gm;
+
+/** Runs an example. If it needs the reader's algorithm or assignment, only its usage is checked. */
 async function expectToRun(example: string): Promise<void> {
   for (const line of example.split(' && ')) {
     if (cannotRunHere(line)) return;
     const { exit, stdout, stderr } = await pipeline(commandsOf(line), folder);
     const output = stdout + stderr;
-    if (exit === 2 && /file\.unreadable|algorithm\.unloadable/.test(output)) return;
+    const lacksFile = exit === 2 && /file\.unreadable|algorithm\.unloadable/.test(output);
+    if (lacksFile && /\.py|homework\.json/.test(line)) return;
     expect(exit, `${line}\n${stderr}`).toBeLessThanOrEqual(1);
+    expect.soft(stderr.replace(PROGRESS, '').replace(EXPECTED_NOTE, ''), line).toBe('');
+    expect.soft(stdout, line).not.toMatch(/^(\S+: )?warning: /m);
     const [, file] = / -o (\S+\.\w+)/.exec(line) ?? [];
     const written = file === undefined ? output : readFileSync(join(folder, file), 'utf8');
     if (!/ --(split|feedback) /.test(line)) expect(written, line).not.toBe('');
@@ -44,7 +64,8 @@ const names = COMMANDS.map(({ name }) => name).filter(
   (name) => !['scenarios', 'lsp'].includes(name),
 );
 
-test.each(names)('the examples in the help for %s run as shown', async (name) => {
+test.each(names)('the examples in the help for %s run without a warning', async (name) => {
+  if (name !== 'new') await writeProofs();
   for (const [command, help] of await helpsOf(name)) {
     const examples = examplesIn(help);
     expect(examples.length, command).toBeGreaterThan(0);
@@ -59,10 +80,95 @@ test.each(names)('the help for %s explains message loss only with --failures', a
 
 const headingsOf = (help: string): readonly string[] => help.match(/^[A-Z].*:$/gm) ?? [];
 
-test('the main help shows how to start, then the commands by task, then the options', async () => {
-  const groups = new Set(COMMANDS.map(({ group }) => `${group}:`));
+const MAIN_USES = `Check a proof:
+  sameview generate -n 3 -f 1 -o proof.chain
+  sameview check proof.chain
+  sameview verify proof.chain -n 3 -f 1
+Draw an assignment:
+  sameview draw proof.chain --blank-witnesses -o question.svg
+Check scenarios in CI:
+  sameview scenarios slides
+`;
+
+test.each(['', '-h', '--help', 'help', 'help help', 'help -h', 'help --help'])(
+  '"sameview %s" starts with the three main uses',
+  async (line) => {
+    const { exit, stdout, stderr } = await sameview(line.split(' ').filter(Boolean));
+    expect((stdout + stderr).slice(0, MAIN_USES.length)).toBe(MAIN_USES);
+    expect(exit).toBe(line === '' ? 2 : 0);
+  },
+);
+
+test('the commands that the main help starts with run without a warning', async () => {
+  for (const line of MAIN_USES.match(/sameview (?!scenarios).*/g) ?? []) await expectToRun(line);
+});
+
+test('the main help lists the commands of the main uses first, and the options last', async () => {
+  const groups = [...new Set(COMMANDS.map(({ group }) => `${group}:`))];
   const { stdout } = await sameview('--help');
-  expect(headingsOf(stdout)).toEqual(['Get started:', ...groups, 'Options:']);
+  expect(groups.slice(0, 3)).toEqual(headingsOf(MAIN_USES));
+  expect(headingsOf(stdout)).toEqual([...headingsOf(MAIN_USES), ...groups, 'Options:']);
+});
+
+async function allHelps(): Promise<readonly string[]> {
+  const helps = await Promise.all(COMMANDS.map(({ name }) => helpsOf(name)));
+  return helps.flat().map(([, help]) => help);
+}
+
+test.each([
+  ['verify', / -n \S+ -f \S/],
+  ['worksheet', / --edition 4/],
+  // An assignment file has no edition.
+  ['grade', / --edition 4|^grade \S+\.json/],
+])('every example of %s has the options that we recommend', async (name, recommended) => {
+  const commands = (await allHelps())
+    .flatMap(examplesIn)
+    .flatMap((example) => example.split('sameview '))
+    .filter((command) => command.startsWith(`${name} `));
+  expect(commands).not.toEqual([]);
+  expect(commands.filter((command) => !recommended.test(command))).toEqual([]);
+});
+
+/** The flags and the text of each option, without its choices and its default. */
+function optionsIn(help: string): readonly { flags: string; text: string }[] {
+  const unwrapped = help.replace(/\n {6,}/g, ' ').replace(/ \((choices|default).*\)$/gm, '');
+  return Array.from(unwrapped.matchAll(/^ {2}(-.*?) {2,}(.*)/gm), ([, flags = '', text = '']) => ({
+    flags,
+    text,
+  }));
+}
+
+const MAX_SHARED_LENGTH = 120;
+
+test('no long explanation of an option appears twice', async () => {
+  const starts = (await allHelps())
+    .flatMap(optionsIn)
+    .filter(({ text }) => text.length > MAX_SHARED_LENGTH)
+    .map(({ text }) => text.slice(0, MAX_SHARED_LENGTH));
+  expect(starts.filter((start, index) => starts.indexOf(start) < index)).toEqual([]);
+});
+
+test("grade's help names each option of a worksheet that must not be repeated", async () => {
+  const { stdout: grade } = await sameview('help grade');
+  const { stdout: worksheet } = await sameview('help worksheet');
+  const [exceptions = ''] = /Leave out [^.]*/.exec(grade) ?? [];
+  const accepted = optionsIn(grade).map(({ flags }) => flags);
+  for (const { flags } of optionsIn(worksheet)) {
+    if (!accepted.includes(flags)) expect(exceptions).toContain(flags.split(' ')[0]);
+  }
+});
+
+test.each([
+  ['check -h', '\n  --fix '],
+  ['draw -h', '\n  --solution '],
+  ['worksheet -h', '\n  --solution '],
+  ['worksheet -h', '\n  --edition '],
+  ['grade -h', '\n  --edition '],
+  ['help generate', '--json'],
+  ['help check', '--format json'],
+  ['help verify', '--format json'],
+])('%s mentions %j', async (line, text) => {
+  expect((await sameview(line)).stdout).toContain(text);
 });
 
 test("a command's help starts with examples, and groups a long list of options", async () => {
@@ -99,9 +205,8 @@ test.each(['', ...names])(
     for (const [command, help] of helps) {
       const { exit, stdout } = await sameview(`${command} -h`);
       expect([command, exit, stdout.split('\n').length <= 41]).toEqual([command, 0, true]);
-      expect(stdout).toMatch(
-        /^Usage: .*\n\n[A-Z].*(.|\n)*^ {2}sameview (.|\n)*--help" for the full/m,
-      );
+      expect(stdout).toMatch(/^Usage: .*\n\n[A-Z](.|\n)*--help" for the full/m);
+      expect(stdout).toMatch(/^ {2}sameview /m);
       expect(help).not.toMatch(/^Other options:\n(?! {2}-h, --help)/m);
     }
   },

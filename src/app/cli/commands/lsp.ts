@@ -6,7 +6,7 @@ import { serve } from '../../language-server/server.js';
 import type { Io } from '../io.js';
 
 const HELP = `
-Your editor starts this command. See "Editors" in the installation guide
+Your editor starts this command. See docs/install.md in the manual
 to set up VS Code, Neovim or Helix.`;
 
 const EXAMPLES: readonly HelpExample[] = [

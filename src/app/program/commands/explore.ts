@@ -97,10 +97,7 @@ export const declare: Declare = (command, context, toAction) => {
     );
   withLimits(
     withLogOptions(
-      withProblem(
-        withLanguages(baseCommand),
-        'The default is that of generate, or of refute with --algorithm',
-      ),
+      withProblem(withLanguages(baseCommand), 'that of generate, or of refute with --algorithm'),
     ),
   )
     .addOption(
@@ -116,7 +113,7 @@ export const declare: Declare = (command, context, toAction) => {
         requires: ['--terminal'],
       }),
     )
-    .addOption(outputOption())
+    .addOption(outputOption().default('-', 'sameview.html at a terminal, or else standard output'))
     .addHelpText('after', HELP)
     .action(
       toAction(OWN_FACTS, async (paths, typed) => {

@@ -110,7 +110,13 @@ export const declare: Declare = (command, context, toAction) => {
       ] as const),
     )
     .argument('[scenario...]', 'for a scenario: its folder, then "--" and the command to record')
-    .addOption(option('--trust', "allow a scenario's command to run code", { group: 'algorithm' }))
+    .addOption(
+      option(
+        '--trust',
+        "allow a scenario's command to run code other than the bundled algorithms",
+        { group: 'algorithm' },
+      ),
+    )
     .addOption(processesOption('number of processes in a chain (default: 3)'))
     .addOption(faultyOption('maximum number of faulty processes in a chain (default: 1)'))
     .addOption(roundsOption())

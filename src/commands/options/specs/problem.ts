@@ -5,10 +5,10 @@ import { type OptionTable, oneOf } from '../../framework/declare/option-spec.js'
 import { itemsOf } from '../list.js';
 import { parseWholeNumber } from '../number.js';
 
-export const VALIDITY_HELP =
-  'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
-  'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
-  "failure-free executions), or sender (decide p0's input if p0 is correct)";
+/** Returns the text of `--validity`, whose default depends on the command. */
+export function validityHelp(byDefault = 'weak, or proposed with --uniform or --deadline'): string {
+  return `validity condition, as defined in docs/more/other-models.md (default: ${byDefault})`;
+}
 
 /** The options that select the problem of a chain. */
 export const PROBLEM_OPTIONS = {
@@ -22,7 +22,7 @@ export const PROBLEM_OPTIONS = {
   },
   validity: {
     flags: '--validity <kind>',
-    description: `${VALIDITY_HELP}. The default is weak, or proposed with --uniform or --deadline`,
+    description: validityHelp(),
     group: 'problem',
     choices: VALIDITIES,
     parse: validityNamed,

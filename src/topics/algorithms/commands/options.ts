@@ -37,10 +37,14 @@ export function withLanguages<A extends unknown[], O extends OptionValues, G ext
 ) {
   return command
     .addOption(
-      option('--exec <command>', 'test a program in any language that speaks the line protocol', {
-        group: 'algorithm',
-        path: 'code',
-      }),
+      option(
+        '--exec <command>',
+        'run the algorithm as a program in any language that speaks the line protocol',
+        {
+          group: 'algorithm',
+          path: 'code',
+        },
+      ),
     )
     .addOption(
       option(
@@ -129,16 +133,15 @@ export interface ProblemOptions extends QuestionOptions {
 
 export function withProblem<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
-  aboutDefault = 'The default is proposed; with Byzantine failures it is unanimous, and only ' +
+  aboutDefault = 'proposed; with Byzantine failures it is unanimous, and only ' +
     'correct inputs count',
 ) {
   const problemCommand = command
     .addOption(
       option(
         '--forge <messages>',
-        'what a Byzantine process may send: well-formed (the messages of any correct process in ' +
-          'that round, with edits and mixtures; default), own (what it would send if it were ' +
-          'correct), or malformed (also damaged messages)',
+        'what a Byzantine process may send, as defined in "sameview help refute" (default: ' +
+          'well-formed)',
         { group: 'byzantine' },
       ).choices(FORGES),
     )
@@ -159,8 +162,7 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       withCompletions(
         option(
           '--property <property>',
-          'property to check (repeatable): agreement, validity, termination, uniform (agreement ' +
-            'including faulty processes), a custom property, or all of these (default: ' +
+          'property to check (repeatable), as listed in "sameview help refute" (default: ' +
             'agreement, validity and termination)',
           { group: 'problem', notFor: ['proofPage'] },
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),

@@ -66,6 +66,14 @@ import {
 import { algorithmError, runSearch } from './run-search.js';
 
 const HELP = `
+--property takes agreement, validity, termination, uniform (agreement including faulty processes),
+the name of a custom property, or "all".
+
+--forge says what a Byzantine process may send:
+  own          what it would send if it were correct
+  well-formed  the messages of any correct process in that round, with edits and mixtures
+  malformed    damaged messages too
+
 The algorithm runs in a separate process with time and memory limits. It is not sandboxed: it runs
 with your permissions.
 

@@ -72,7 +72,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(roundsOption('only ask whether this many rounds are enough'))
     .addOption(algorithmFailuresOption())
     .addOption(firstOption());
-  const aboutDefault = 'The default is proposed, or unanimous with Byzantine failures';
+  const aboutDefault = 'proposed, or unanimous with Byzantine failures';
   withOptionalPicture(
     withQuestion(baseCommand, aboutDefault),
     PICTURE_FORMATS,
