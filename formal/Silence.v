@@ -1,4 +1,4 @@
-(** * Silencing a process, and why nobody can tell (docs/explanation/lower-bound.md) *)
+(** * Silencing a process, and why nobody can tell (docs/theory.md) *)
 
 From Coq Require Import List Arith Bool Lia.
 From SameView Require Import Model Crashes Views Similarity Textbook.

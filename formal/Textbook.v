@@ -1,4 +1,4 @@
-(** * The lower bound, by the textbook's chain (docs/explanation/lower-bound.md;
+(** * The lower bound, by the textbook's chain (docs/theory.md;
     src/similarity/generate/crash-chain.ts) *)
 
 From Coq Require Import List Arith Bool Lia.
@@ -51,6 +51,6 @@ Definition turn (n r i : nat) : list execution :=
 (** From α^0 to α^n. *)
 Definition textbook (n r : nat) : list execution := flat_map (turn n r) (seq 0 n).
 
-(** As many links as sameview's chains have (docs/explanation/short.md). *)
+(** As many links as sameview's chains have (docs/theory.md). *)
 Example length_3_1 : length (textbook 3 1) = 15. Proof. reflexivity. Qed.
 Example length_4_2 : length (textbook 4 2) = 148. Proof. reflexivity. Qed.

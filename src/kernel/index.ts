@@ -4,7 +4,7 @@
  * themselves whose views differ. Processes are numbered from 0 and rounds from 1.
  *
  * Start reading at model/execution.ts, then chain/difference.ts and chain/checker.ts.
- * docs/explanation/trust.md explains why they are sound, and docs/reference/trusted-code.md lists
+ * docs/trust.md explains why they are sound, and this folder's README lists
  * the lemmas L1 to L4.
  *
  * @module sameview/kernel

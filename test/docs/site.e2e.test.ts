@@ -5,6 +5,7 @@ import { parseSession } from '../../src/app/playground/session.js';
 import { MOVED } from '../../tools/site/redirects.js';
 import { DIST, fileOf } from '../../tools/site/server.js';
 import { Chromium } from '../explorer/browser/chromium.js';
+import { sampled } from '../law.js';
 import { servedSite } from './served-site.js';
 
 const site = servedSite();
@@ -28,7 +29,7 @@ test('the site has no broken links or anchors', () => {
 
 test('the library reference links to the manual’s pages, not to their sources', () => {
   const links = linksOf(readFileSync(`${DIST}api/index.html`, 'utf8'));
-  expect(links).toContain('../docs/how-to/install.html');
+  expect(links).toContain('../docs/install.html');
   expect(links.filter((it) => it.includes('.md') || !leadsSomewhere(it, 'api/index.html'))).toEqual(
     [],
   );
@@ -62,25 +63,25 @@ test('every section that has moved to another page is there, and not on its old 
 test('an old link to a moved section opens its new page', async (context) => {
   await chromium.start(context);
   const visit = await chromium.visit(`${site.home}docs/how-to/logs.html#parallel-writes`);
-  await visit.page.waitForURL('**/docs/reference/raft-events.html#parallel-writes');
-  expect(await visit.text('h1')).toContain('Raft events');
+  await visit.page.waitForURL('**/docs/more/logs.html#parallel-writes-and-snapshots');
+  expect(await visit.text('h1')).toContain('Raft');
 });
 
 test('an old link to a removed page opens its new place', async (context) => {
   await chromium.start(context);
   const { page } = await chromium.visit(site.home);
-  for (const [old, moves] of Object.entries(MOVED).filter(([, moves]) => '' in moves))
+  for (const [old, moves] of sampled(Object.entries(MOVED).filter(([, moves]) => '' in moves)))
     for (const [anchor, place] of Object.entries(moves).slice(0, 2)) {
       await page.goto(`${site.home}docs/${old}.html#${anchor}`, { waitUntil: 'commit' });
-      await page.waitForURL(`**/docs/${place.replace(/(?=#)|$/, '.html')}`);
+      await page.waitForURL(new URL(`docs/${place.replace(/(?=#)|$/, '.html')}`, site.home).href);
     }
 });
 
 test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
-  const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
-  expect(page('failures')).toContain('n(2n−1)<sup>r</sup>');
-  expect(page('../tutorials/first-statements')).toContain('C<sub>k-1</sub>');
-  expect(page('coq')).toContain('>n_minus_one<');
+  const page = (name: string) => readFileSync(`${DIST}docs/${name}.html`, 'utf8');
+  expect(page('more/other-models')).toContain('n(2n−1)<sup>r</sup>');
+  expect(page('general-proofs')).toContain('C<sub>k-1</sub>');
+  expect(page('trust')).toContain('>n_minus_one<');
 });
 
 test.for([
@@ -193,7 +194,7 @@ test('an explorer URL without a size shows n=3 and f=1, and fields change it', a
 test('a tutorial command can be copied, and opens in the playground', async (context) => {
   await chromium.start(context);
   const permissions = ['clipboard-read', 'clipboard-write'];
-  const { page } = await chromium.visit(`${site.home}docs/tutorials/every-f`, { permissions });
+  const { page } = await chromium.visit(`${site.home}docs/general-proofs`, { permissions });
   await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
   const block = page.locator('.language-console', { hasText: 'link.no-witness' }).first();
   await block.locator('button.copy').click();
@@ -236,10 +237,10 @@ test('the search ranks guides above diagnostics, unless it is given a code', asy
     return results.evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
   };
   for (const [query, first] of [
-    ['lemma', /tutorials\/every-f|how-to\/proof-forms/],
-    ['witness', /tutorials|how-to/],
-    ['share link', /how-to\/playground.*#share-a-link/],
-    ['notation', /reference\/notation/],
+    ['lemma', /general-proofs|statements/],
+    ['witness', /first-proof|notation|check|glossary/],
+    ['share link', /browser.*#share-a-link/],
+    ['notation', /docs\/notation/],
   ] as const) {
     const best = (await search(query)).slice(0, 3);
     expect.soft(best[0], query).toMatch(first);
@@ -249,7 +250,7 @@ test('the search ranks guides above diagnostics, unless it is given a code', asy
     expect((await search(code))[0]).toMatch(new RegExp(`diagnostics/.*${code.replace('.', '')}$`));
 });
 
-test.for(['tutorials/every-f', 'explanation/speed', 'explanation/graph'])(
+test.for(['general-proofs', 'limits', 'more/other-models'])(
   'in a window of 1280 pixels no output and no table is cut off in %s',
   async (path, context) => {
     await chromium.start(context);
@@ -268,9 +269,9 @@ test.for(['tutorials/every-f', 'explanation/speed', 'explanation/graph'])(
 test.for([
   ['', 'light'],
   ['', 'dark'],
-  ['docs/tutorials/first-proof', 'light'],
+  ['docs/first-proof', 'light'],
   ['docs/reference/diagnostics/chains', 'dark'],
-  ['docs/explanation/architecture', 'light'],
+  ['src/', 'light'],
 ] as const)(
   'the page /%s has no accessibility violations in %s mode',
   async ([path, colorScheme], context) => {

@@ -6,7 +6,7 @@ import { refresh } from './refresh.js';
 
 const markdownIn = (folder: string) =>
   readdirSync(ROOT + folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.md') && !file.includes('generated'))
+    .filter((file) => file.endsWith('.md') && !file.startsWith('api'))
     .map((file) => `${folder}/${file}`);
 
 // The transcripts next to this file cover cases that are too rare for the manual.

@@ -26,7 +26,7 @@ export interface CheckSettings extends ModelSettings {
 
 /**
  * Checks a `Chain`, or a proof's text in any form that `sameview check` reads, such as `000 ~p1 000
- * p0@1-p2 ≈ α^1` (docs/reference/notation.md). The text needs no header, and no model line if the
+ * p0@1-p2 ≈ α^1` (docs/notation.md). The text needs no header, and no model line if the
  * options give n and f. Either may be a range, such as `'3..20'`. Bad input gets a verdict too.
  */
 export async function check(

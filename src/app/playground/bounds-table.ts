@@ -11,7 +11,7 @@ export const PROBLEMS = [
   { name: 'commit', title: 'Atomic commit' },
 ] as const;
 
-/** An answer for each problem, as in docs/how-to/problems.md. An empty one has no meaning. */
+/** An answer for each problem, as in docs/more/other-models.md. An empty one has no meaning. */
 const MODELS = [
   { title: 'Crashes', options: '-n 3 -f 1', answers: ['f+1', 'f+1', 'f+1', 'f+1'] },
   {

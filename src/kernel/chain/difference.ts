@@ -4,7 +4,7 @@ import { emptySet, has, lowest, type ProcessSet } from '../model/process-set.js'
 
 /**
  * Computes D_k, the set of processes whose views differ between two executions at the end of round
- * k, without building any view (see docs/explanation/trust.md). D_0 holds the processes whose
+ * k, without building any view (see docs/trust.md). D_0 holds the processes whose
  * inputs differ. A process joins D in round k if it hears from some process in only one of the
  * executions, or hears from a member of D_(k−1).
  *

@@ -6,7 +6,7 @@ import { PackedExecution } from './packed-execution.js';
  * The processes that `process` hears from in each round, starting with round 1, in increasing
  * order. An entry is undefined from the round of its crash on. Together with the inputs, this
  * determines the full-information view: view(p,k) consists of view(p,k−1) and view(q,k−1) for every
- * q that p hears from in round k (see docs/explanation/trust.md).
+ * q that p hears from in round k (see docs/trust.md).
  * @throws RangeError if `model`, `execution` or `process` is invalid
  */
 export function heard(

@@ -3,7 +3,7 @@ import type { PackedExecution } from '../model/packed-execution.js';
 /**
  * Interns full-information views, so that two views get the same number if and only if they are
  * equal. view(p,0) is p and its input. view(p,k) consists of view(p,k−1) and view(q,k−1) for every
- * q that p hears from in round k (see docs/explanation/trust.md).
+ * q that p hears from in round k (see docs/trust.md).
  */
 export class Views {
   readonly #numbers = new Map<string, number>();

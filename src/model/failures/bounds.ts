@@ -53,7 +53,7 @@ export const BYZANTINE: Bound<Model> = {
 export const CRASH_IS_BYZANTINE =
   'A Byzantine process can act as if it had crashed, so the chain for crashes applies.';
 
-/** A chain exists exactly for rounds ≤ min(f, n−2) (docs/explanation/lower-bound.md). */
+/** A chain exists exactly for rounds ≤ min(f, n−2) (docs/theory.md). */
 function maxConsensusRounds({ n, f }: Model): number {
   return Math.min(f, n - 2);
 }

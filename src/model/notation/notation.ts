@@ -25,7 +25,7 @@ export type Notation =
   | { readonly kind: 'invalid'; readonly fault: NotationFault };
 
 /**
- * Formats an execution as its inputs and its failures (docs/reference/notation.md). In `0000
+ * Formats an execution as its inputs and its failures (docs/notation.md). In `0000
  * p0@1-p3`, p0 crashes in round 1 and reaches all but p3. `p0@1:p3` reaches only p3, and `p0@1`
  * reaches no process. In place of `@`, `!` marks a send omission, `?` a receive omission, `/`
  * messages that the network loses, and `*` forged messages.

@@ -24,7 +24,7 @@ import type { StatementsSummary } from './checked-chain.js';
 import type { StepCheck, StepFindings } from './step-check.js';
 
 /*
- * Turns definitions and statements into a plain chain (docs/reference/statements.md). If their
+ * Turns definitions and statements into a plain chain (docs/statements.md). If their
  * instances continue one another, they are that chain, unless a path does better. Otherwise the
  * stated links form a graph, and the chain is a path in it. Either way its steps are checked like
  * those of any other chain, so nothing in `statements/` is trusted for an accepted verdict.

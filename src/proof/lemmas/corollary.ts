@@ -9,7 +9,7 @@ import { oneChangeProof, textbookProof } from './textbook.js';
 
 /**
  * A bound that follows from a proof with lemmas for binary consensus with crashes. The kernel
- * checks that proof, but the implication is trusted (docs/reference/trusted-code.md).
+ * checks that proof, but the implication is trusted (docs/trust.md).
  */
 export interface Corollary {
   readonly proof: string;

@@ -3,7 +3,7 @@ import type { End } from '../../kernel/proof/proof.js';
 
 /**
  * The textbook proof for any n, f and rounds ≤ min(f, n−2), with explanatory comments (see
- * docs/tutorials/every-f.md). It is checked like any other proof.
+ * docs/general-proofs.md). It is checked like any other proof.
  */
 export function textbookProof(model: Model): string {
   return `${upToTheorem(model)}

@@ -54,7 +54,7 @@ export interface ChainBody<Result> {
 }
 
 /**
- * The text format of chains (docs/reference/notation.md). It parses the model line, and then splits
+ * The text format of chains (docs/notation.md). It parses the model line, and then splits
  * each line into terms for the body that `start` returns.
  */
 export class ChainGrammar<Result, Body extends ChainBody<Result>> implements TextGrammar<Result> {

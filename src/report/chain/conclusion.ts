@@ -198,7 +198,7 @@ export function modelPhrase(model: Model, sizes?: SizeRange): string {
 }
 
 /*
- * Corollaries of the length of a chain from α^0 to α^n (docs/explanation/graph.md). Any chain gives
+ * Corollaries of the length of a chain from α^0 to α^n (docs/theory.md). Any chain gives
  * valid bounds, and the shortest gives the best. They are tight only if validity is required in α^0
  * and α^n alone, because a chain between other unanimous executions can be shorter.
  */

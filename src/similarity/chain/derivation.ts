@@ -73,7 +73,7 @@ export interface Parts {
 
 /**
  * A chain as a lazy tree. The chain is exponentially long, but its description is short
- * (docs/explanation/lower-bound.md). Every node knows its length and effect, so any position can be
+ * (docs/theory.md). Every node knows its length and effect, so any position can be
  * reached directly.
  */
 export type Derivation = Link | Reversal | Lemma;

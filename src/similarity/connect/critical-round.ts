@@ -4,7 +4,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
 
 /*
- * Decides A ≈ B for crash failures with n ≥ f+2 (docs/explanation/lower-bound.md). To hide a change
+ * Decides A ≈ B for crash failures with n ≥ f+2 (docs/theory.md). To hide a change
  * in round k, the adversary needs a spare crash in every later round. The critical round is the
  * last one after which it has too few, so no chain can change what the survivors of that round
  * know. Everything else can change.

@@ -19,7 +19,7 @@ import { actionTitle } from '../chain/step-titles.js';
 /**
  * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
  * in turn, it silences the process from round 1, flips its input, and restores its messages
- * (docs/explanation/lower-bound.md).
+ * (docs/theory.md).
  */
 export function crashChain(model: Model): Chain {
   const recursion = new TextbookLemmas(model.n, model.rounds);

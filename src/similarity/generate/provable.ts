@@ -9,7 +9,7 @@ import { count } from '../../support/text/count.js';
 
 /**
  * The maximum number of rounds for which the theorem holds, or a negative number if it never does
- * (docs/explanation/lower-bound.md).
+ * (docs/theory.md).
  */
 export function provableRounds(model: Model): number {
   return failuresOf(model).consensus.most(model);

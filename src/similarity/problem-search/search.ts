@@ -1,5 +1,5 @@
 /*
- * Finds a shortest chain for a problem, or else an algorithm (docs/how-to/problems.md).
+ * Finds a shortest chain for a problem, or else an algorithm (docs/more/other-models.md).
  *
  * A view is *due* if a correct process has it at its deadline, and so must have decided. A process
  * is *bound* if it must agree with the others, as even a faulty one must with uniform agreement.

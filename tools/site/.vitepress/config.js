@@ -30,7 +30,9 @@ export default defineConfig({
   vite: { resolve: { alias: [{ find: /^.*\/VPNav\.vue$/, replacement: SITE_HEADER }] } },
   srcDir: '../..',
   srcExclude: [
-    ...allBut('', ['README.md', 'CONTRIBUTING.md', 'docs', 'tools']),
+    ...allBut('', ['README.md', 'CONTRIBUTING.md', 'docs', 'scenarios', 'src', 'tools']),
+    ...allBut('scenarios/', ['slides']),
+    ...allBut('src/', ['README.md']),
     ...allBut('tools/', ['site']),
     ...allBut('tools/site/', ['index.md', 'reference']),
     'docs/api/**',

@@ -79,7 +79,7 @@ function onSite(href, { relativePath }) {
   const [path, anchor] = href.split('#');
   const target = join('/', dirname(relativePath), path).slice(1);
   const hash = anchor === undefined ? '' : `#${anchor}`;
-  if (!/^(?:docs\/.*|README|CONTRIBUTING)\.md$/.test(target))
+  if (!/^(?:docs\/.*|(?:src\/|scenarios\/slides\/)?README|CONTRIBUTING)\.md$/.test(target))
     return `/source/${target.replace(/\/$/, '')}.txt`;
   return `/${pageOf(target).replace(/index\.md$/, '')}${hash}`;
 }

@@ -11,7 +11,7 @@ const Start = {
   setup() {
     const { page } = useData();
     return () =>
-      page.value.relativePath === 'docs/tutorials/lesson.md' &&
+      page.value.relativePath === 'docs/browser.md' &&
       h('section', { class: 'start', 'aria-label': 'The lesson' }, [
         h('strong', 'Why do f crashes cost f\u00a0+\u00a01 rounds?'),
         h('p', 'Find the proof yourself, in your browser.'),

@@ -26,7 +26,7 @@ const CHOICES = [
   {
     title: 'Teach a course',
     words: 'Make worksheets, and grade the answers.',
-    link: '/docs/tutorials/first-sheet.html',
+    link: '/docs/worksheets.html',
   },
 ];
 

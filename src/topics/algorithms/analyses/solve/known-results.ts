@@ -1,5 +1,5 @@
 /*
- * The known results for any n (docs/how-to/problems.md). A row only proposes an answer: `solve` has
+ * The known results for any n (docs/more/other-models.md). A row only proposes an answer: `solve` has
  * the kernel check each construction, and `refute` each algorithm, before it reports them.
  */
 

@@ -4,7 +4,7 @@ import type { ProblemParameters, Received } from '../../algorithm/algorithm.js';
 import { readData, writeData } from '../../algorithm/data-text.js';
 
 /*
- * The text of the line protocol for `--exec`, which docs/reference/protocol.md specifies. The
+ * The text of the line protocol for `--exec`, which docs/more/algorithm-scope.md specifies. The
  * program prints a greeting. It then answers each command with one turn, which ends with "end".
  */
 
