@@ -1,5 +1,5 @@
 (** * Removing the messages of one round (α_j^i; see also
-    docs/theory.md)
+    docs/theory.md#more-rounds)
 
     Let [p] be silent after round [k]. Its messages of round [k] go one at a time. Before the one to
     [q] goes, [q] falls silent after round [k]; then nobody else can tell whether [q] received it.

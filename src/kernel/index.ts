@@ -4,8 +4,8 @@
  * themselves whose views differ. Processes are numbered from 0 and rounds from 1.
  *
  * Start reading at model/execution.ts, then chain/difference.ts and chain/checker.ts.
- * docs/trust.md explains why they are sound, and this folder's README lists
- * the lemmas L1 to L4.
+ * docs/trust.md explains why they are sound and states the lemmas L1 to L4. This folder's README
+ * lists the files that each verdict depends on.
  *
  * @module sameview/kernel
  */

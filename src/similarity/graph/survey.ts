@@ -50,7 +50,7 @@ export interface Sizes {
 }
 
 /**
- * The statistics of a similarity graph (see docs/theory.md). Counts cover all
+ * The statistics of a similarity graph (see src/similarity/README.md). Counts cover all
  * executions, even when the search uses symmetry.
  */
 export interface Survey extends Omit<Sizes, 'executions'> {

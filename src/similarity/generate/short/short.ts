@@ -12,7 +12,7 @@ import { bestSplit } from './split.js';
 /**
  * Builds a chain from α^0 to α^n that is much shorter than the textbook chain, for rounds ≤ min(f,
  * n−2). For one round it is a shortest chain. Each link changes as much as it can without its
- * witness noticing, and all f crashes are used (docs/theory.md).
+ * witness noticing, and all f crashes are used (see this folder's README).
  * @throws RangeError if there is no such chain; call `notBuilt` first
  */
 export function short(given: Omit<Model, 'rounds'> & Partial<Model>): IterableChain {

@@ -1,6 +1,6 @@
 /*
- * The known results for any n (docs/more/other-models.md). A row only proposes an answer: `solve` has
- * the kernel check each construction, and `refute` each algorithm, before it reports them.
+ * The known results for any n (docs/more/other-models.md). A row only proposes an answer: `solve`
+ * has the kernel check each construction, and `refute` each algorithm, before it reports them.
  */
 
 import type { AgreementProblem, Model } from '../../../../kernel/model/model.js';
