@@ -24,16 +24,10 @@ test.each([
   ...GALLERY,
   ['chain.svg', 'draw -n 3 -f 1 --format svg'],
   ['graph.svg', 'graph -n 3 -f 1 --format svg'],
-  ['graph-disconnected.svg', 'graph -n 3 -f 1 -r 2 --format svg'],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],
   ['generals.svg', 'draw -n 2 -f 1 -r 1 --failures message-loss --width 700 --format svg'],
-  ['lost-messages.svg', 'draw -n 3 -f 2 -r 1 --failures message-loss --strip 0..5 --format svg'],
-  ['k-set.svg', "draw '01222 p0@1:p2 p1@1:p3' --format svg"],
   ['commit.svg', 'draw scenarios/problems/problem-commit.chain --format svg'],
-  ['broadcast.svg', 'draw scenarios/problems/problem-broadcast.chain --format svg'],
   ['uniform.svg', 'draw -n 3 -f 2 -r 2 --uniform --deadline 1 --strip 0..3 --format svg'],
-  ['two-halves.svg', 'draw -n 2 -f 1 --failures general-omission --uniform --format svg'],
-  ['three-generals.svg', 'draw -n 3 -f 1 --failures byzantine --problem broadcast --format svg'],
   ['liars.svg', 'draw -n 3 -f 1 --failures lying --format svg'],
   ['domino.svg', 'recover scenarios/recovery/recover-domino/domino.run --format svg'],
   [
@@ -56,4 +50,17 @@ test.each([
 test('the picture counterexample.svg is what refute draws today', async () => {
   const { stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --format svg');
   await expect(stdout).toMatchFileSnapshot(`${PICTURES}counterexample.svg`);
+});
+
+test.each([
+  ['graph-disconnected.svg', 'graph -n 3 -f 1 -r 2 --format svg'],
+  ['lost-messages.svg', 'draw -n 3 -f 2 -r 1 --failures message-loss --strip 0..5 --format svg'],
+  ['k-set.svg', "draw '01222 p0@1:p2 p1@1:p3' --format svg"],
+  ['broadcast.svg', 'draw scenarios/problems/problem-broadcast.chain --format svg'],
+  ['two-halves.svg', 'draw -n 2 -f 1 --failures general-omission --uniform --format svg'],
+  ['three-generals.svg', 'draw -n 3 -f 1 --failures byzantine --problem broadcast --format svg'],
+])('the figure %s is what "sameview %s" draws', async (name, line) => {
+  const { stdout, stderr } = await sameview(commandsOf(line)[0] ?? []);
+  expect(stderr).toBe('');
+  await expect(stdout).toMatchFileSnapshot(`golden/${name}`);
 });

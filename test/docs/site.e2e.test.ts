@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
 import { parseSession } from '../../src/app/playground/session.js';
+import { withFormulas } from '../../tools/site/formulas.js';
 import { MOVED } from '../../tools/site/redirects.js';
 import { DIST, fileOf } from '../../tools/site/server.js';
 import { Chromium } from '../explorer/browser/chromium.js';
@@ -79,9 +80,9 @@ test('an old link to a removed page opens its new place', async (context) => {
 
 test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
   const page = (name: string) => readFileSync(`${DIST}docs/${name}.html`, 'utf8');
-  expect(page('more/other-models')).toContain('n(2n−1)<sup>r</sup>');
+  expect(page('theory')).toContain('α<sup>n</sup>');
   expect(page('general-proofs')).toContain('C<sub>k-1</sub>');
-  expect(page('trust')).toContain('>n_minus_one<');
+  expect(withFormulas('n_minus_one, n(2n−1)^r')).toBe('n_minus_one, n(2n−1)<sup>r</sup>');
 });
 
 test.for([
@@ -238,7 +239,7 @@ test('the search ranks guides above diagnostics, unless it is given a code', asy
   };
   for (const [query, first] of [
     ['lemma', /general-proofs|statements/],
-    ['witness', /first-proof|notation|check|glossary/],
+    ['witness', /docs\/(first-proof|check|draw)/],
     ['share link', /browser.*#share-a-link/],
     ['notation', /docs\/notation/],
   ] as const) {

@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import { formatSession } from '../../../src/app/playground/session.ts';
+import { withFormulas } from '../formulas.ts';
 import { PageSessions } from '../page-sessions.ts';
 
 /** The name of a heading in an address, as GitHub makes it: the pages have links for both. */
@@ -37,22 +38,6 @@ export function forTheSite(markdown) {
   const fence = markdown.renderer.rules.fence;
   markdown.renderer.rules.fence = (tokens, i, ...rest) =>
     (tokens[i].meta?.title ?? '') + fence(tokens, i, ...rest) + (tokens[i].meta?.links ?? '');
-}
-
-/** An index or an exponent: a number, a letter, or something in brackets. */
-const SCRIPT = String.raw`(\d+|\p{L}(?!\p{L})|\{[^{}]*\}|\([^()]*\))`;
-const FORMULA = new RegExp(
-  String.raw`((?<![\p{L}_])\p{L}|[\d)])(?=[_^])(?:_${SCRIPT})?(?:\^${SCRIPT})?`,
-  'gu',
-);
-
-/** Pages write α_j^i and T_{k+1} as the program prints them; the site sets them as formulas. */
-function withFormulas(html) {
-  const set = (tag, it) => (it ? `<${tag}>${it.replace(/^[({]|[)}]$/g, '')}</${tag}>` : '');
-  return html.replace(FORMULA, (_, base, index, exponent) => {
-    const scripts = set('sub', index) + set('sup', exponent);
-    return base + (index && exponent ? `<span class="scripts">${scripts}</span>` : scripts);
-  });
 }
 
 /** Links that open the commands of a block in the playground, with their files. */

@@ -130,6 +130,6 @@ test('--plot draws the trials, and the suggested command reproduces their counts
   );
   expect(trials).toMatchObject((await dataOf(notes[0])).trials);
   await expect(readFileSync(`${folder}/a.svg`, 'utf8')).toMatchFileSnapshot(
-    join(process.cwd(), 'docs/pictures/trials.svg'),
+    join(process.cwd(), 'test/docs/golden/trials.svg'),
   );
 });
