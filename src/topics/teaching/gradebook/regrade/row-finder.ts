@@ -51,7 +51,18 @@ export class RowFinder<Item> {
 export function mayBeSameName(first: string, second: string): boolean {
   const asciiLetters = (name: string): string => name.replace(/[^a-z]/gi, '');
   const sharesWord = wordsOf(first).some((word) => wordsOf(second).includes(word));
-  return sharesWord || asciiLetters(first) === asciiLetters(second);
+  if (sharesWord) {
+    return true;
+  }
+
+  // A wrong encoding keeps only the ASCII letters, but those cannot tell non-Latin names apart.
+  return isNonLatin(first) && isNonLatin(second)
+    ? wordsOf(first).join('') === wordsOf(second).join('')
+    : asciiLetters(first) === asciiLetters(second);
+}
+
+function isNonLatin(name: string): boolean {
+  return /\p{L}/u.test(name) && !/\p{Script=Latin}/u.test(name);
 }
 
 /** A spreadsheet drops them. */
