@@ -41,9 +41,12 @@ export function isConvincing(
 ): boolean {
   // If the numbering is the mistake, then repairing one step would lead away from the proof.
   if (lineNamingPn(draft)) return candidate.edits[0]!.line === draft.modelLine?.at('first').line;
-  if (original.unreadable.length === 0 && original.falseSigns - survey.falseSigns > 1) return true;
-  if (original.unreadable.length > 0 && repairs.includes(candidate)) return true;
+
+  const wasReadable = original.unreadable.length === 0;
+  if (wasReadable && original.falseSigns - survey.falseSigns > 1) return true;
+  if (!wasReadable && repairs.includes(candidate)) return true;
+
   const { looseEnds } = original;
-  const moved = survey.looseEnds.filter((key) => !looseEnds.includes(key));
-  return moved.length === 0 || (draft.at.variables !== undefined && survey.signs.size > 3);
+  const addsLooseEnd = survey.looseEnds.some((key) => !looseEnds.includes(key));
+  return !addsLooseEnd || (draft.at.variables !== undefined && survey.signs.size > 3);
 }

@@ -95,7 +95,10 @@ export class EditGate {
     return after.emptyStatements > ((await this.#own.tally())?.emptyStatements ?? 0);
   }
 
-  /** A size that is too large to count is still checked, so no size that has passed can fail. */
+  /**
+   * Finds the first requested size at which an edit does harm. It compares the verdicts as well as
+   * the tallies, because a size may be too large to count.
+   */
   async #objectionInRange(edited: readonly string[]): Promise<Objection | undefined> {
     for (const { standing, ...size } of await this.#asked()) {
       const falls = standing > 0 && standingOf(await this.#check(edited, size.options)) < standing;

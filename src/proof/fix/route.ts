@@ -6,6 +6,7 @@ import { list } from '../../support/text/list.js';
 
 /** What one link does, or several that remove or restore one sender's messages of one round. */
 interface Move {
+  /** If there are receivers, it lacks its noun, as in "remove p0's round-1". */
   readonly action: string;
   readonly receivers: string[];
 }

@@ -14,7 +14,7 @@ import type { InputPolicy } from './policy.js';
 import { scenarioAdvice } from './scenario-advice.js';
 import { PLAIN_TEXT_EXTENSIONS, type UncheckedFile } from './unchecked-files.js';
 
-/** Lists the proofs in and below a folder, and the reason why each other file is none. */
+/** Lists the proofs in and below a folder, and why each other file is not checked. */
 export async function listFolder(
   context: Context,
   folder: string,

@@ -92,7 +92,10 @@ function overridesAreOutput({ directory }: Files, paths: TablePaths): boolean {
 
 const NO_TABLE: EarlierTable = { partColumns: [], ownColumns: [], rows: [] };
 
-/** The overrides need not exist yet if they are also the output. @throws CommandError */
+/**
+ * Reads the table of `--overrides`, which need not exist yet if it is also the output.
+ * @throws CommandError
+ */
 async function readOverrides(
   files: Files,
   book: Gradebook,

@@ -53,15 +53,11 @@ export async function* withFingerprints(book: Gradebook): AsyncWork<Gradebook> {
       for (const file of files.filter((file) => !hashes.has(file))) {
         hashes.set(file, await contentHash(file));
       }
-      const fingerprint = shortHash(
-        files
-          .map((file) => hashes.get(file))
-          .sort()
-          .join(),
-      );
-      grades.push({ ...grade, fingerprint });
+      const fileHashes = files.map((file) => hashes.get(file)).sort();
+      grades.push({ ...grade, fingerprint: shortHash(fileHashes.join()) });
     }
-    yield students.push({ ...student, grades });
+    students.push({ ...student, grades });
+    yield students.length;
   }
   return { ...book, students };
 }
