@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { TIMED_AXIS } from '../../../src/draw/layout/axes/timed-axis.js';
 import { panels } from '../../../src/draw/layout/panels.js';
+import { type Diagram, diagram } from '../../../src/draw/model/diagram.js';
 import { law } from '../../law.js';
+import { run } from '../examples.js';
 
 const column = fc.record({ width: fc.integer({ min: 1, max: 5 }), underway: fc.nat({ max: 3 }) });
 
@@ -38,5 +41,15 @@ test('a wide diagram is split where the fewest messages are in transit', () => {
   expect(panels([0, 1, 2, 3, 4, 5], [0, 2, 1, 2, 2], 4)).toEqual([
     [0, 2],
     [2, 5],
+  ]);
+});
+
+test('the timed axis would rather cut a message than separate a step from its cause', () => {
+  const at = { row: 0, column: 2, side: 'middle' } as const;
+  const threeColumns = diagram(run('000', 3));
+  const withStep: Diagram = { ...threeColumns, marks: [{ ...threeColumns.marks[0]!, at }] };
+  expect(panels([0, 1, 2, 3], TIMED_AXIS.breakCosts(withStep, [0, 1, 0]), 2)).toEqual([
+    [0, 1],
+    [1, 3],
   ]);
 });
