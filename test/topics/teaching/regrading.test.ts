@@ -155,3 +155,20 @@ slowTest('an edit in a filled gradebook stays one, even while it equals the grad
     files = { ...files, ...written };
   }
 });
+
+slowTest("a restored table is not compared with a later run's record", async () => {
+  const resubmitted = { ...CLASS, 'in/Bob/proof.chain': PROOF };
+  const { written } = await graded(resubmitted, IN_PLACE);
+  const { 'g.csv': restored } = await editedClass(IN_PLACE);
+  const { stdout } = await graded({ ...resubmitted, ...written, 'g.csv': restored }, IN_PLACE);
+  expect(stdout).toContain('out of date: Bob: proof 3');
+});
+
+slowTest('a backup is not paired with the leftover record of a deleted one', async () => {
+  const table = 'Full name,Grade\nBob,3\n';
+  const { written } = await graded(
+    { ...CLASS, 'g.csv': table, '.g.csv.bak.computed': '{}' },
+    PLAIN,
+  );
+  expect(Object.keys(written)).toContain('g.csv.2.bak');
+});
