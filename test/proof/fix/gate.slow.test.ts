@@ -117,3 +117,8 @@ test('no edit to a clause hides an error by skipping most of the values', async 
   expect(reports[0]!.verdict).toBe('rejected');
   expect(edited(text, reports)).toBeUndefined();
 });
+
+test("the author's own X ~ X does not prevent a fix elsewhere", async () => {
+  const draft = 'n=3 f=1\n000 ~ 000\n~p2 000 p0@1-p2';
+  expect(edited(draft, await reportsOn(draft, ''))).toBe(draft.replace('~p2', '~p1'));
+});
