@@ -73,3 +73,14 @@ test('a Python file reports each file that it uses, even if it then exits', asyn
   expect(accesses).toEqual(expect.arrayContaining(expected));
   expect(accesses).not.toContain('list ');
 });
+
+test('os.stat works as a class attribute, as in the pathlib of Python 3.10', async (context) => {
+  tool('Python', context);
+  const accesses = await accessesOf('accessor.py', [
+    'import os',
+    'class Accessor: stat = os.stat',
+    'Accessor().stat("flag")',
+  ]);
+
+  expect(accesses).toContain('read flag');
+});

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 import os
 import sys
 from collections.abc import Callable, Sequence
@@ -17,19 +16,14 @@ class AccessReporter:
     def __init__(self, send: Callable[[str, str], None]) -> None:
         self._send = send
         self._reported: set[tuple[str, str]] = set()
+        self._stat = os.stat
 
     def install(self) -> None:
         sys.addaudithook(self._audit)
         sys.meta_path.insert(0, self)
-        stat = os.stat
-
-        # `os.path.exists` and the like call `os.stat`, which raises no audit event.
-        @functools.wraps(stat)
-        def observed_stat(path: Any, **options: Any) -> os.stat_result:
-            self._report("read", path)
-            return stat(path, **options)
-
-        os.stat = observed_stat
+        # `os.path.exists` and the like call `os.stat`, which raises no audit event. Before Python
+        # 3.11, pathlib stores it in a class, where a plain function would get an extra argument.
+        os.stat = self._observed_stat
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: object = None) -> None:
         """Reports where a module could be, and leaves the import to the other finders."""
@@ -37,6 +31,10 @@ class AccessReporter:
             base = os.path.join(folder, name.rpartition(".")[2])
             for candidate in (base, f"{base}.py", os.path.join(base, "__init__.py")):
                 self._report("read", candidate)
+
+    def _observed_stat(self, path: Any, **options: Any) -> os.stat_result:
+        self._report("read", path)
+        return self._stat(path, **options)
 
     def _audit(self, event: str, arguments: tuple[Any, ...]) -> None:
         if event == "open":
