@@ -4,18 +4,18 @@ import { findDeclaration } from '../../../support/input/declaration.js';
 import { openWithoutFormat } from '../../../support/input/input.js';
 import { shellWord } from '../../../support/text/shell.js';
 import type { Context } from '../../framework/host/context.js';
-import type { Files } from '../../framework/host/files.js';
+import { type Files, ignoreSystemError } from '../../framework/host/files.js';
 import type { WalkedFile } from '../../framework/input/walk.js';
 
 /** Returns the advice to replay a folder's scenarios, if it has any. */
 export async function scenarioAdvice(
-  { files, shell }: Context,
+  { files, shell }: Pick<Context, 'files' | 'shell'>,
   folder: string,
   contents: readonly WalkedFile[],
 ): Promise<string | undefined> {
   for (const { path } of contents) {
     // A file that cannot be read is reported if it is checked, and does not matter otherwise.
-    if (await isScenario(files, path).catch(() => false)) {
+    if (await isScenario(files, path).catch(ignoreSystemError)) {
       return (
         'this folder has scenarios; to compare them with their expected results, run: ' +
         `sameview scenarios ${shellWord(folder, shell)}`

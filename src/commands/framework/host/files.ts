@@ -93,6 +93,14 @@ export function isSystemError(error: unknown): error is Error & { readonly code:
   return error instanceof Error && 'code' in error;
 }
 
+/** A handler for `catch` that turns a system error into undefined, and rethrows any other. */
+export function ignoreSystemError(error: unknown): undefined {
+  if (!isSystemError(error)) {
+    throw error;
+  }
+  return undefined;
+}
+
 /** Describes an operating system error. */
 export function reasonOf(error: unknown): string {
   const code = isSystemError(error) ? String(error.code) : '';

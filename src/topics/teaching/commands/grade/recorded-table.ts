@@ -3,7 +3,7 @@ import type { System } from '../../../../commands/framework/host/context.js';
 import {
   exists,
   type Files,
-  isSystemError,
+  ignoreSystemError,
   reasonOf,
   unreadable,
 } from '../../../../commands/framework/host/files.js';
@@ -26,14 +26,8 @@ export function readRecord(files: Files, path: string): Promise<Uint8Array | und
 
 /** Returns undefined unless `path` is a regular file that can be read. */
 export async function bytesAt(files: Files, path: string): Promise<Uint8Array | undefined> {
-  try {
-    return (await files.status(path)).kind === 'file' ? await files.readWhole(path) : undefined;
-  } catch (error) {
-    if (!isSystemError(error)) {
-      throw error;
-    }
-    return undefined;
-  }
+  const status = await files.status(path).catch(ignoreSystemError);
+  return status?.kind === 'file' ? files.readWhole(path).catch(ignoreSystemError) : undefined;
 }
 
 /** Returns undefined if the bytes are no table. A backup then saves whatever they are. */
@@ -85,8 +79,8 @@ export async function backUp(
   path: string,
   ...known: readonly string[]
 ): Promise<string | undefined> {
-  const found = await files.status(path).catch(() => undefined);
-  if (found?.kind !== 'file') return undefined;
+  const status = await files.status(path).catch(ignoreSystemError);
+  if (status?.kind !== 'file') return undefined;
   const bytes = await files.readWhole(path).catch((error: unknown) => {
     throw unreadable(path, reasonOf(error));
   });
