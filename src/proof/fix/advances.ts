@@ -10,6 +10,9 @@ export interface Advance {
 /** The number of the best edits after which a second edit is searched for. */
 const MAX_FINALISTS = 3;
 
+/** The number of terms in `A ~ B ~ C`. A draft this short says too little to confirm a guess. */
+const MAX_FRAGMENT_TERMS = 3;
+
 /** Ranks some advances, and returns the best ones that pass the gate and state different links. */
 export async function finalistsOf(
   advances: readonly Advance[],
@@ -48,5 +51,10 @@ export function isConvincing(
 
   const { looseEnds } = original;
   const addsLooseEnd = survey.looseEnds.some((key) => !looseEnds.includes(key));
-  return !addsLooseEnd || (draft.at.variables !== undefined && survey.signs.size > 3);
+  if (!addsLooseEnd) return true;
+
+  // A step with variables must hold in every instance, which is unlikely to happen by chance.
+  const hasVariables = draft.at.variables !== undefined;
+  const isFragment = survey.signs.size <= MAX_FRAGMENT_TERMS;
+  return hasVariables && !isFragment;
 }

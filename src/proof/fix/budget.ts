@@ -20,7 +20,12 @@ export class FixBudget {
     this.spend(steps * Math.max(1, (n * rounds * Math.ceil(n / 32)) / 8));
   }
 
-  /** Runs a part of the search with a share of what is left. Undefined if that is not enough. */
+  /**
+   * Runs a part of the search with a share of what is left. Undefined if that is not enough.
+   *
+   * A share is only a cap, which keeps one part from starving the later ones. They inherit what it
+   * does not spend, so shares need not add up to 1: after 0.7 and 0.4, at least 18% is left.
+   */
   async within<T>(share: number, part: () => Promise<T>): Promise<T | undefined> {
     const outer = this.#reserved;
     this.#reserved = this.#left - share * (this.#left - outer);

@@ -37,6 +37,9 @@ interface Baseline {
   readonly tally: () => Promise<Tally | undefined>;
 }
 
+/** The share of the common budget for one other size. It is smaller in a range, which has many. */
+const SHARES = { larger: 0.5, inRange: 0.25 } as const;
+
 /** Decides whether an edit to a chain may be offered, be it a fix, a guess or a next line. */
 export class EditGate {
   readonly #own: Baseline;
@@ -52,7 +55,7 @@ export class EditGate {
     this.#own = this.#baseline(model, source.options, new FixBudget(), 1);
     this.#larger = modelFault(larger)
       ? undefined
-      : this.#baseline(larger, optionsFor(source.options, larger), this.#budget, 0.5);
+      : this.#baseline(larger, optionsFor(source.options, larger), this.#budget, SHARES.larger);
   }
 
   /** Whether there is no objection to some edits. */
@@ -127,7 +130,7 @@ export class EditGate {
       const isMisfit =
         checked.status === 'rejected' && codeOf(checked.faulty.faults[0]) === 'claim.model';
       if (checked.model === undefined || isMisfit) continue;
-      const size = this.#baseline(checked.model, options, this.#budget, 0.25);
+      const size = this.#baseline(checked.model, options, this.#budget, SHARES.inRange);
       sizes.push({ ...size, standing: standingOf(checked) });
     }
     return sizes;
