@@ -32,7 +32,8 @@ export async function colonCause(draft: FaultyDraft): Promise<FaultCause | undef
   // The other sign also rescues a single link that has the wrong witness, or the wrong name.
   const isInLink = writtenCrashes(terms[failing]!).some(({ sign }) => sign?.text === ':');
   const isLikelyAlone = isInLink && !isOneChange(fault, draft);
-  if (before.length - after.length < 2 && !isLikelyAlone) return undefined;
+  const repairsSeveral = before.length - after.length >= 2;
+  if (!repairsSeveral && !isLikelyAlone) return undefined;
 
   const { span, listed } =
     crashes.find((crash) => crash.span.line >= draft.at.line) ?? crashes.at(-1)!;

@@ -191,7 +191,8 @@ function builderOf(instantiators: Instantiators, definitions: Definitions): Exec
   const build = (variables: IndexValues | undefined): Executions =>
     instantiators.map((instantiate) => {
       const execution = instantiate && builtExecution(instantiate(variables));
-      if (!(execution && previous && isCopy(execution, previous))) previous = execution;
+      const repeatsPrevious = execution && previous && isCopy(execution, previous);
+      if (!repeatsPrevious) previous = execution;
       return previous;
     });
   return (variables) => definitions.assignments.withoutCharge(() => build(variables));

@@ -57,7 +57,7 @@ const MAX_MEMBERS = 3;
 type LinkEnds = readonly [Execution, Execution];
 
 /** A search for the missing link among the members of some families. */
-interface NextLink {
+interface LinkSearch {
   readonly named: ReadonlyMap<string, NamedExecution>;
   /** The members that the links do not reach. */
   readonly index: NeighbourIndex;
@@ -80,7 +80,7 @@ export function findBreakOff(
   const isReached = new Set<number | undefined>(nodes);
   if (isReached.has(graph.find(end, model.rounds))) return undefined;
   const reached = [start, ...nodes.slice(1).map((it) => graph.nodes[it]!.execution)];
-  const searchAmong = (families: readonly NamePattern[]): NextLink => {
+  const searchAmong = (families: readonly NamePattern[]): LinkSearch => {
     const named = namedExecutions(families, definitions, graph, [start, end]);
     const others = [...named.values()]
       .map((it) => it.execution)

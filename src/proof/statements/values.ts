@@ -52,9 +52,9 @@ export function skippedValueIn(list: InstanceList, definitions: Definitions): st
   if (statement.variables.length !== 1 || instances.length === 0) return undefined;
   const { line, values } = valuesOf(list, definitions);
   const [variable] = statement.variables as readonly [string];
-  const gap = values[variable]!.find((value, i, all) => value + 1 < (all[i + 1] ?? 0));
-  if (gap === undefined) return undefined;
-  const hole = { [variable]: gap + 1 };
+  const beforeHole = values[variable]!.find((value, i, all) => value + 1 < (all[i + 1] ?? 0));
+  if (beforeHole === undefined) return undefined;
+  const hole = { [variable]: beforeHole + 1 };
   const reason = whySkipped(statement, hole, definitions);
   return `line ${line} skips ${variablesText(hole)}, because ${reason}`;
 }

@@ -7,7 +7,7 @@ export const MAX_PREAMBLE_LINES = 10_000;
 /** Maximum number of characters in those lines. */
 export const MAX_PREAMBLE_LENGTH = MAX_LINE_BYTES;
 
-/** A header is always found below this many lines, whatever they contain. */
+/** This many lines may precede a header even if they are very long, or look like notation. */
 const SHORT_PREAMBLE_LINES = 20;
 
 /** Whether a line is meant as a header, such as `sameview/chain 1`. It may still be a wrong one. */
