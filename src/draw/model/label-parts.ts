@@ -118,6 +118,9 @@ const TEX = new RegExp(
   'gu',
 );
 
+/** What must stay on one line, because each line of a label is parsed on its own. */
+export const FORMULAS: readonly RegExp[] = [TEX, SYMBOL_IN_TEXT];
+
 /** TeX without its dollar signs and commands, or undefined if any of it is not on the list. */
 function formulaOf(source: string): string | undefined {
   const formula = withoutCommands(source.replaceAll('$', '')).replaceAll('-', '−');

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { unspacedLines } from '../../support/text/unspaced.js';
-import { type LabelPart, labelParts, splitLabel } from './label-parts.js';
+import { FORMULAS, type LabelPart, labelParts, splitLabel } from './label-parts.js';
 
 export { labelParts };
 
@@ -61,7 +61,7 @@ export function packed(
   for (const word of words) {
     const longer = `${broken.at(-1)} ${word}`;
     if (broken.length > 0 && fits(longer)) broken[broken.length - 1] = longer;
-    else broken.push(...unspacedLines(word, fits));
+    else broken.push(...unspacedLines(word, fits, FORMULAS));
   }
   return broken;
 }
