@@ -8,6 +8,7 @@ export type { Event, EventPosition, Message, Run } from '../model/events/run.js'
 export { unfold } from '../model/events/unfold.js';
 export type { ForcedDecision } from '../similarity/chain/forced-decision.js';
 export type { Names } from '../support/text/names.js';
+export type { Size } from './layout/diagram/metrics.js';
 export type {
   BoxItem,
   Figure,
@@ -26,7 +27,6 @@ export {
   type SheetOptions,
 } from './layout/lay-out-picture.js';
 export type { LegendWords } from './layout/legend.js';
-export type { Size } from './layout/metrics.js';
 export type { OverviewOptions } from './layout/overview.js';
 export { overview } from './layout/overview.js';
 export type { ShownOmissions } from './model/describe.js';

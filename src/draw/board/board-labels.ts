@@ -1,7 +1,7 @@
 import { groupBy } from '../../support/collections/groups.js';
-import { type Label, placeLabels } from '../layout/arrow-labels.js';
+import type { Geometry } from '../layout/diagram/geometry.js';
+import { type Label, placeLabels } from '../layout/diagram/layers/arrow-labels.js';
 import type { CentredBox } from '../layout/figure.js';
-import type { Geometry } from '../layout/geometry.js';
 import { along, moved } from '../layout/plane.js';
 import { measure } from '../model/label.js';
 import {

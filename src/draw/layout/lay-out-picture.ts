@@ -1,9 +1,9 @@
 import { assertCall } from '../../support/input/wrong-call.js';
 import type { Picture } from '../model/picture.js';
 import { padded, proseBlock, stack, textBlock } from './arrange.js';
+import type { Size } from './diagram/metrics.js';
 import type { Block, Figure } from './figure.js';
 import { CHAIN_WORDS, type LegendWords, legendBlock, legendOf } from './legend.js';
-import type { Size } from './metrics.js';
 import { asRows } from './pages.js';
 import { cellRows } from './picture-rows.js';
 

@@ -9,12 +9,12 @@ import {
   symbolOf,
 } from '../model/picture.js';
 import { flow, proseBlock, row, space, stack } from './arrange.js';
+import type { ItemCache } from './diagram/layers/lay-out-panel.js';
+import { METRICS, type Metrics, type Size } from './diagram/metrics.js';
+import { layOutDiagram } from './diagram/standalone-diagram.js';
 import type { Block, Item } from './figure.js';
 import { box, group, text } from './items.js';
-import type { ItemCache } from './layers/lay-out-panel.js';
-import { METRICS, type Metrics, type Size } from './metrics.js';
 import { asRows } from './pages.js';
-import { layOutDiagram } from './standalone-diagram.js';
 import { implies } from './symbols.js';
 
 /*

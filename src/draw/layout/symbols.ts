@@ -1,7 +1,7 @@
 import type { DiscContent, Emphasis } from '../model/diagram.js';
+import type { Metrics } from './diagram/metrics.js';
 import type { CentredBox, Item, Point, Role } from './figure.js';
 import { box, line, text } from './items.js';
-import type { Metrics } from './metrics.js';
 import { along, distance, moved } from './plane.js';
 
 /* The symbols that make up every diagram and its legend. */

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
-import { axisOf, isBoxed } from '../layout/axes/axis-of.js';
-import { boxLines } from '../layout/step-box.js';
+import { axisOf, isBoxed } from '../layout/diagram/axes/axis-of.js';
+import { boxLines } from '../layout/diagram/step-box.js';
 import { axisKindOf } from '../model/axis-kind.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 import type { Spot } from '../model/grid.js';

@@ -1,5 +1,5 @@
 import { isFault } from '../../model/failures/omissions.js';
-import { isBoxed } from '../layout/axes/axis-of.js';
+import { isBoxed } from '../layout/diagram/axes/axis-of.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';

@@ -1,7 +1,7 @@
 import { stack } from '../layout/arrange.js';
+import type { ItemCache } from '../layout/diagram/layers/lay-out-panel.js';
 import type { Block, Item } from '../layout/figure.js';
 import { group, line, text } from '../layout/items.js';
-import type { ItemCache } from '../layout/layers/lay-out-panel.js';
 import { proseLines, proseWidth } from './prose-width.js';
 import type { TableRow } from './table.js';
 import { leftOf, type TableGrid, TIGHT } from './table-grid.js';

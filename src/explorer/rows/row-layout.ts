@@ -1,11 +1,11 @@
 import { space, stack, textBlock } from '../../draw/layout/arrange.js';
+import { Geometry } from '../../draw/layout/diagram/geometry.js';
+import type { Metrics, Size } from '../../draw/layout/diagram/metrics.js';
+import { layOutDiagram } from '../../draw/layout/diagram/standalone-diagram.js';
 import type { Block, Item, Point, TextItem, TextRole } from '../../draw/layout/figure.js';
-import { Geometry } from '../../draw/layout/geometry.js';
 import { box, group, text } from '../../draw/layout/items.js';
-import type { Metrics, Size } from '../../draw/layout/metrics.js';
 import { decisionBlock, relationBlock, slotWidth } from '../../draw/layout/picture-rows.js';
 import { withoutChanges } from '../../draw/layout/slides.js';
-import { layOutDiagram } from '../../draw/layout/standalone-diagram.js';
 import { lines, measure, packed } from '../../draw/model/label.js';
 import { splitLabel } from '../../draw/model/label-parts.js';
 import type { LevelCell } from './row-cells.js';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { METRICS } from '../../../src/draw/layout/diagram/metrics.js';
+import { layOutDiagram } from '../../../src/draw/layout/diagram/standalone-diagram.js';
 import type { SimpleItem } from '../../../src/draw/layout/figure.js';
 import { legendOf } from '../../../src/draw/layout/legend.js';
-import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { overview } from '../../../src/draw/layout/overview.js';
 import { flattened } from '../../../src/draw/layout/plane.js';
-import { layOutDiagram } from '../../../src/draw/layout/standalone-diagram.js';
 import { namedCell } from '../../../src/draw/model/picture.js';
 import { render } from '../../../src/draw/output/render.js';
 import { ASCII, UNICODE } from '../../../src/draw/render/glyphs.js';

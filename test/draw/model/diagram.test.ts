@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Geometry } from '../../../src/draw/layout/geometry.js';
+import { Geometry } from '../../../src/draw/layout/diagram/geometry.js';
+import { METRICS } from '../../../src/draw/layout/diagram/metrics.js';
+import { slice, withLetters } from '../../../src/draw/layout/diagram/panels.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import { METRICS } from '../../../src/draw/layout/metrics.js';
-import { slice, withLetters } from '../../../src/draw/layout/panels.js';
 import { changes } from '../../../src/draw/model/changes.js';
 import { describe } from '../../../src/draw/model/describe.js';
 import { diagram, rowName } from '../../../src/draw/model/diagram.js';

@@ -1,7 +1,7 @@
+import { layOutDiagram } from '../../../draw/layout/diagram/standalone-diagram.js';
 import type { Figure } from '../../../draw/layout/figure.js';
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
 import { legendOf } from '../../../draw/layout/legend.js';
-import { layOutDiagram } from '../../../draw/layout/standalone-diagram.js';
 import { decisionPhrases } from '../../../draw/model/decision.js';
 import { defaultMessages, linkDiagrams } from '../../../draw/model/link-diagrams.js';
 import {

@@ -1,7 +1,7 @@
+import { Geometry } from '../../../draw/layout/diagram/geometry.js';
+import { METRICS } from '../../../draw/layout/diagram/metrics.js';
 import type { Figure } from '../../../draw/layout/figure.js';
-import { Geometry } from '../../../draw/layout/geometry.js';
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
-import { METRICS } from '../../../draw/layout/metrics.js';
 import { namedCell, type PictureCell, picture } from '../../../draw/model/picture.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/model/viewport.js';
 import type { Comparison } from '../../../similarity/link/comparison.js';

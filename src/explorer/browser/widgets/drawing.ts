@@ -1,3 +1,5 @@
+import { METRICS } from '../../../draw/layout/diagram/metrics.js';
+import { layOutDiagram } from '../../../draw/layout/diagram/standalone-diagram.js';
 import type { Block } from '../../../draw/layout/figure.js';
 import {
   KEY_SIZE,
@@ -5,8 +7,6 @@ import {
   type LegendWords,
   legendOf,
 } from '../../../draw/layout/legend.js';
-import { METRICS } from '../../../draw/layout/metrics.js';
-import { layOutDiagram } from '../../../draw/layout/standalone-diagram.js';
 import type { Diagram } from '../../../draw/model/diagram.js';
 import { elements } from '../../../draw/render/svg.js';
 import { type DomAttributes, fill, h, path, svgElement } from '../dom.js';

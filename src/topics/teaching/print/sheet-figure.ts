@@ -1,7 +1,7 @@
 import { forCopier } from '../../../draw/layout/copier.js';
+import { METRICS } from '../../../draw/layout/diagram/metrics.js';
 import type { Figure } from '../../../draw/layout/figure.js';
 import { layOutPicture, type SheetOptions } from '../../../draw/layout/lay-out-picture.js';
-import { METRICS } from '../../../draw/layout/metrics.js';
 import type { Picture } from '../../../draw/model/picture.js';
 import { svg } from '../../../draw/render/svg.js';
 import type { PictureTheme } from '../../../draw/render/svg-style.js';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { Geometry } from '../../../../src/draw/layout/diagram/geometry.js';
+import { METRICS } from '../../../../src/draw/layout/diagram/metrics.js';
 import type { Figure } from '../../../../src/draw/layout/figure.js';
-import { Geometry } from '../../../../src/draw/layout/geometry.js';
-import { METRICS } from '../../../../src/draw/layout/metrics.js';
 import type { Arrow, Diagram } from '../../../../src/draw/model/diagram.js';
 import type { ChainTable, ProofTable, TableCell } from '../../../../src/draw/table/table.js';
 import { layOutChain, layOutProof } from '../../../../src/draw/table/table-figure.js';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { METRICS } from '../../../../src/draw/layout/diagram/metrics.js';
 import type { BoxItem, LineItem, TextItem } from '../../../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../../../src/draw/layout/lay-out-picture.js';
 import { lookOf } from '../../../../src/draw/layout/looks.js';
-import { METRICS } from '../../../../src/draw/layout/metrics.js';
 import { arrowHead, distance, flattened } from '../../../../src/draw/layout/plane.js';
 import { disc } from '../../../../src/draw/layout/symbols.js';
 import { titleBlock } from '../../../../src/draw/layout/title.js';

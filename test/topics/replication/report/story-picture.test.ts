@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bendsOf } from '../../../../src/draw/layout/axes/detour.js';
-import type { Geometry } from '../../../../src/draw/layout/geometry.js';
-import { METRICS } from '../../../../src/draw/layout/metrics.js';
+import { bendsOf } from '../../../../src/draw/layout/diagram/axes/detour.js';
+import type { Geometry } from '../../../../src/draw/layout/diagram/geometry.js';
+import { METRICS } from '../../../../src/draw/layout/diagram/metrics.js';
+import { panelsOf } from '../../../../src/draw/layout/diagram/standalone-diagram.js';
 import { along } from '../../../../src/draw/layout/plane.js';
-import { panelsOf } from '../../../../src/draw/layout/standalone-diagram.js';
 import type { Diagram } from '../../../../src/draw/model/diagram.js';
 import { timedLanes } from '../../../../src/draw/render/lanes.js';
 import { runPicture } from '../../../../src/topics/replication/report/picture.js';

@@ -1,7 +1,7 @@
-import { groupBy } from '../../../support/collections/groups.js';
-import { itemAt } from '../../../support/collections/item-at.js';
-import type { Diagram, Mark } from '../../model/diagram.js';
-import type { Spot } from '../../model/grid.js';
+import { groupBy } from '../../../../support/collections/groups.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
+import type { Diagram, Mark } from '../../../model/diagram.js';
+import type { Spot } from '../../../model/grid.js';
 import type { Metrics } from '../metrics.js';
 import { decisionWidth, fullBarRadius, textOverhang } from './mark-widths.js';
 import { axisWithoutBoxes, type PlacedColumns, type TimeAxis } from './time-axis.js';

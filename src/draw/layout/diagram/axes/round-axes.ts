@@ -1,7 +1,7 @@
-import { itemAt } from '../../../support/collections/item-at.js';
-import type { Arrow, Diagram } from '../../model/diagram.js';
-import type { Spot } from '../../model/grid.js';
-import { measure } from '../../model/label.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
+import type { Arrow, Diagram } from '../../../model/diagram.js';
+import type { Spot } from '../../../model/grid.js';
+import { measure } from '../../../model/label.js';
 import type { Metrics } from '../metrics.js';
 import { barPlace } from './loss-bar.js';
 import { decisionWidth, fullBarRadius, lastMarks, textOverhang } from './mark-widths.js';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { TIMED_AXIS } from '../../../src/draw/layout/axes/timed-axis.js';
-import { panels } from '../../../src/draw/layout/panels.js';
-import { type Diagram, diagram } from '../../../src/draw/model/diagram.js';
-import { law } from '../../law.js';
-import { run } from '../examples.js';
+import { TIMED_AXIS } from '../../../../src/draw/layout/diagram/axes/timed-axis.js';
+import { panels } from '../../../../src/draw/layout/diagram/panels.js';
+import { type Diagram, diagram } from '../../../../src/draw/model/diagram.js';
+import { law } from '../../../law.js';
+import { run } from '../../examples.js';
 
 const column = fc.record({ width: fc.integer({ min: 1, max: 5 }), underway: fc.nat({ max: 3 }) });
 

@@ -1,6 +1,6 @@
-import type { Arrow } from '../../model/diagram.js';
-import type { CentredBox, Point } from '../figure.js';
-import { along } from '../plane.js';
+import type { Arrow } from '../../../model/diagram.js';
+import type { CentredBox, Point } from '../../figure.js';
+import { along } from '../../plane.js';
 import type { PanelPositions } from './time-axis.js';
 
 /**

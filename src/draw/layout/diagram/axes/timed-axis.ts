@@ -1,6 +1,6 @@
-import { groupBy } from '../../../support/collections/groups.js';
-import { itemAt } from '../../../support/collections/item-at.js';
-import type { Arrow, Diagram } from '../../model/diagram.js';
+import { groupBy } from '../../../../support/collections/groups.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
+import type { Arrow, Diagram } from '../../../model/diagram.js';
 import { FIXED_HEIGHT, type Metrics } from '../metrics.js';
 import { boxSize } from '../step-box.js';
 import { bendsOf } from './detour.js';

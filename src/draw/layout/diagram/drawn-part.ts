@@ -1,5 +1,5 @@
-import type { Arrow, Diagram, Emphasis, Mark } from '../model/diagram.js';
-import type { Role } from './figure.js';
+import type { Arrow, Diagram, Emphasis, Mark } from '../../model/diagram.js';
+import type { Role } from '../figure.js';
 
 /*
  * Decides what a diagram shows and what stands out in it, before anything has a position. The

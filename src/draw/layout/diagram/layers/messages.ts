@@ -1,12 +1,12 @@
-import { groupBy } from '../../../support/collections/groups.js';
-import { itemAt } from '../../../support/collections/item-at.js';
-import type { Arrow } from '../../model/diagram.js';
-import type { Column } from '../../model/grid.js';
+import { groupBy } from '../../../../support/collections/groups.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
+import type { Arrow } from '../../../model/diagram.js';
+import type { Column } from '../../../model/grid.js';
+import type { Item } from '../../figure.js';
+import { line } from '../../items.js';
+import * as symbols from '../../symbols.js';
 import { roleOf, shownEmphasis } from '../drawn-part.js';
-import type { Item } from '../figure.js';
 import type { Geometry } from '../geometry.js';
-import { line } from '../items.js';
-import * as symbols from '../symbols.js';
 
 /** Groups messages by the column in which they are sent, with the prominent ones on top. */
 export function sentPerColumn(

@@ -1,8 +1,8 @@
-import type { Arrow, Diagram } from '../../model/diagram.js';
-import type { Spot } from '../../model/grid.js';
-import type { CentredBox, Point } from '../figure.js';
+import type { Arrow, Diagram } from '../../../model/diagram.js';
+import type { Spot } from '../../../model/grid.js';
+import type { CentredBox, Point } from '../../figure.js';
+import { along } from '../../plane.js';
 import type { Metrics } from '../metrics.js';
-import { along } from '../plane.js';
 
 /**
  * How a diagram places its columns, routes its messages and breaks into panels. That depends on

@@ -1,12 +1,12 @@
-import { isFault, OMISSION_SIGNS } from '../../model/failures/omissions.js';
-import { groupBy } from '../../support/collections/groups.js';
-import type { Arrow, Diagram, Row } from '../model/diagram.js';
-import { measure } from '../model/label.js';
-import { isBoxed } from './axes/axis-of.js';
-import { isCrossed, type Segment } from './crossing.js';
-import type { CentredBox, Item, Role } from './figure.js';
-import type { Geometry } from './geometry.js';
-import { box, text } from './items.js';
+import { isFault, OMISSION_SIGNS } from '../../../../model/failures/omissions.js';
+import { groupBy } from '../../../../support/collections/groups.js';
+import type { Arrow, Diagram, Row } from '../../../model/diagram.js';
+import { measure } from '../../../model/label.js';
+import type { CentredBox, Item, Role } from '../../figure.js';
+import { box, text } from '../../items.js';
+import { isBoxed } from '../axes/axis-of.js';
+import { isCrossed, type Segment } from '../crossing.js';
+import type { Geometry } from '../geometry.js';
 import { numberPlaces } from './rollback-marks.js';
 
 /** An arrow's label: its name, or its letter at an end that continues in another panel. */

@@ -1,5 +1,5 @@
-import { type AxisKind, axisKindOf } from '../../model/axis-kind.js';
-import type { Diagram, Mark } from '../../model/diagram.js';
+import { type AxisKind, axisKindOf } from '../../../model/axis-kind.js';
+import type { Diagram, Mark } from '../../../model/diagram.js';
 import { CAUSAL_AXIS } from './causal-axis.js';
 import { CELL_AXIS, ROUND_AXIS } from './round-axes.js';
 import type { TimeAxis } from './time-axis.js';

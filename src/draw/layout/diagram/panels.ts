@@ -1,6 +1,6 @@
-import { groupBy } from '../../support/collections/groups.js';
-import type { Arrow, Diagram, LinePlace, Row } from '../model/diagram.js';
-import type { Spot } from '../model/grid.js';
+import { groupBy } from '../../../support/collections/groups.js';
+import type { Arrow, Diagram, LinePlace, Row } from '../../model/diagram.js';
+import type { Spot } from '../../model/grid.js';
 import { axisOf } from './axes/axis-of.js';
 
 /* Splits a diagram that is too wide into panels: ranges of columns drawn below each other. */

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import type { Point } from '../../../src/draw/layout/figure.js';
-import { METRICS } from '../../../src/draw/layout/metrics.js';
-import { recoveryLine } from '../../../src/draw/layout/rollback-marks.js';
-import { panelsOf } from '../../../src/draw/layout/standalone-diagram.js';
-import { recover, withCrashes } from '../../../src/topics/rollback-recovery/index.js';
-import { recoveryFigure } from '../../../src/topics/rollback-recovery/report/picture.js';
-import { always } from '../../topics/rollback-recovery/runs.js';
+import { recoveryLine } from '../../../../src/draw/layout/diagram/layers/rollback-marks.js';
+import { METRICS } from '../../../../src/draw/layout/diagram/metrics.js';
+import { panelsOf } from '../../../../src/draw/layout/diagram/standalone-diagram.js';
+import type { Point } from '../../../../src/draw/layout/figure.js';
+import { recover, withCrashes } from '../../../../src/topics/rollback-recovery/index.js';
+import { recoveryFigure } from '../../../../src/topics/rollback-recovery/report/picture.js';
+import { always } from '../../../topics/rollback-recovery/runs.js';
 
 function isLeftTurn(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) > (b.y - a.y) * (c.x - a.x);

@@ -1,8 +1,10 @@
-import { groupBy } from '../../support/collections/groups.js';
-import { itemAt } from '../../support/collections/item-at.js';
-import { type Arrow, type Diagram, discOf, type Mark, rowName } from '../model/diagram.js';
-import type { Spot } from '../model/grid.js';
-import { measure } from '../model/label.js';
+import { groupBy } from '../../../support/collections/groups.js';
+import { itemAt } from '../../../support/collections/item-at.js';
+import { type Arrow, type Diagram, discOf, type Mark, rowName } from '../../model/diagram.js';
+import type { Spot } from '../../model/grid.js';
+import { measure } from '../../model/label.js';
+import type { CentredBox, Point } from '../figure.js';
+import { along, distance, moved } from '../plane.js';
 import { axisOf, isBoxed } from './axes/axis-of.js';
 import { decisionWidth } from './axes/mark-widths.js';
 import { roundInset } from './axes/round-axes.js';
@@ -10,9 +12,7 @@ import type { LossBar, PlacedColumns, TimeAxis } from './axes/time-axis.js';
 import { crashPlace, squareAround } from './crash-place.js';
 import { isCrossed, type Segment } from './crossing.js';
 import { isInFramedColumn } from './drawn-part.js';
-import type { CentredBox, Point } from './figure.js';
 import type { Metrics } from './metrics.js';
-import { along, distance, moved } from './plane.js';
 import { boxSize } from './step-box.js';
 
 /**

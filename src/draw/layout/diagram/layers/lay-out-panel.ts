@@ -1,12 +1,10 @@
-import type { Arrow, Mark, Row } from '../../model/diagram.js';
-import type { Spot } from '../../model/grid.js';
-import { arrowLabels } from '../arrow-labels.js';
+import type { Arrow, Mark, Row } from '../../../model/diagram.js';
+import type { Spot } from '../../../model/grid.js';
+import type { Block, Item } from '../../figure.js';
+import { group } from '../../items.js';
 import { isCrowded, shownEmphasis, showsChange } from '../drawn-part.js';
-import type { Block, Item } from '../figure.js';
 import type { Geometry } from '../geometry.js';
-import { group } from '../items.js';
-import { recoveryLine, rollbackArrows } from '../rollback-marks.js';
-import { valueHeadings } from '../value-headings.js';
+import { arrowLabels } from './arrow-labels.js';
 import { band, frame, headingAndBoundary } from './background.js';
 import { isNamedBelow, markSymbol } from './marks.js';
 import {
@@ -18,6 +16,8 @@ import {
   sentPerColumn,
 } from './messages.js';
 import { nameAndInput, processLine } from './processes.js';
+import { recoveryLine, rollbackArrows } from './rollback-marks.js';
+import { valueHeadings } from './value-headings.js';
 
 /** Layers that have been drawn. The executions of a chain repeat the same few rounds many times. */
 export type ItemCache = Map<string, readonly Item[]>;

@@ -1,12 +1,12 @@
-import { itemAt } from '../../support/collections/item-at.js';
-import type { Diagram } from '../model/diagram.js';
-import { measure } from '../model/label.js';
-import { stack } from './arrange.js';
+import { itemAt } from '../../../support/collections/item-at.js';
+import type { Diagram } from '../../model/diagram.js';
+import { measure } from '../../model/label.js';
+import { stack } from '../arrange.js';
+import type { Block } from '../figure.js';
+import { text } from '../items.js';
 import { drawnPart } from './drawn-part.js';
-import type { Block } from './figure.js';
 import { fittedMetrics } from './fitted-metrics.js';
 import { Geometry } from './geometry.js';
-import { text } from './items.js';
 import { type ItemCache, layOutPanel } from './layers/lay-out-panel.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels, slice, withLetters } from './panels.js';

@@ -1,5 +1,5 @@
+import type { CentredBox, Point } from '../figure.js';
 import { isCrossed, type Segment } from './crossing.js';
-import type { CentredBox, Point } from './figure.js';
 
 /** The part of a process's line on which its crash may be drawn. */
 interface CrashRange {

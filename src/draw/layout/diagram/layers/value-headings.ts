@@ -1,7 +1,7 @@
-import type { Diagram } from '../model/diagram.js';
-import type { Item, Point } from './figure.js';
-import type { Geometry } from './geometry.js';
-import { text } from './items.js';
+import type { Diagram } from '../../../model/diagram.js';
+import type { Item, Point } from '../../figure.js';
+import { text } from '../../items.js';
+import type { Geometry } from '../geometry.js';
 
 /** The headings above a counterexample's inputs and final decisions. */
 export function valueHeadings(geometry: Geometry): readonly Item[] {

@@ -1,7 +1,7 @@
-import type { Arrow, Diagram, Mark } from '../model/diagram.js';
-import { measure } from '../model/label.js';
+import type { Arrow, Diagram, Mark } from '../../model/diagram.js';
+import { measure } from '../../model/label.js';
+import type { Room } from '../figure.js';
 import { axisOf } from './axes/axis-of.js';
-import type { Room } from './figure.js';
 import { Geometry } from './geometry.js';
 import { FIXED_HEIGHT, type Metrics } from './metrics.js';
 

@@ -1,10 +1,10 @@
-import type { LinePlace, RollbackArrow } from '../model/diagram.js';
-import { measure } from '../model/label.js';
-import type { CentredBox, Item, Point } from './figure.js';
-import type { Geometry } from './geometry.js';
-import { box, line, text } from './items.js';
-import { along, moved } from './plane.js';
-import { arrow } from './symbols.js';
+import type { LinePlace, RollbackArrow } from '../../../model/diagram.js';
+import { measure } from '../../../model/label.js';
+import type { CentredBox, Item, Point } from '../../figure.js';
+import { box, line, text } from '../../items.js';
+import { along, moved } from '../../plane.js';
+import { arrow } from '../../symbols.js';
+import type { Geometry } from '../geometry.js';
 
 /** The recovery line, from above the first row to below the last, if it is in this panel. */
 export function recoveryLine(geometry: Geometry): readonly Item[] {

@@ -1,4 +1,4 @@
-import type { CentredBox, Point } from './figure.js';
+import type { CentredBox, Point } from '../figure.js';
 
 /** The line of an arrow. */
 export interface Segment {

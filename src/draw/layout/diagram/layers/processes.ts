@@ -1,10 +1,10 @@
-import { discOf, type Emphasis, type Row, rowName } from '../../model/diagram.js';
-import { measure } from '../../model/label.js';
-import type { Item, Point, Role } from '../figure.js';
+import { discOf, type Emphasis, type Row, rowName } from '../../../model/diagram.js';
+import { measure } from '../../../model/label.js';
+import type { Item, Point, Role } from '../../figure.js';
+import { line, text } from '../../items.js';
+import { moved } from '../../plane.js';
+import * as symbols from '../../symbols.js';
 import { type Geometry, nameGap } from '../geometry.js';
-import { line, text } from '../items.js';
-import { moved } from '../plane.js';
-import * as symbols from '../symbols.js';
 
 /** Draws a process's line in stretches, each over the previous ones, and the = or ≠ after it. */
 export function processLine(geometry: Geometry, row: Row, index: number): readonly Item[] {

@@ -1,5 +1,5 @@
-import { type Diagram, discOf, type Mark } from '../../model/diagram.js';
-import { measure } from '../../model/label.js';
+import { type Diagram, discOf, type Mark } from '../../../model/diagram.js';
+import { measure } from '../../../model/label.js';
 import { isInFramedColumn } from '../drawn-part.js';
 import type { Metrics } from '../metrics.js';
 

@@ -1,11 +1,11 @@
-import { itemAt } from '../../../support/collections/item-at.js';
-import type { Row } from '../../model/diagram.js';
-import type { Column } from '../../model/grid.js';
-import { measure } from '../../model/label.js';
-import type { Item } from '../figure.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
+import type { Row } from '../../../model/diagram.js';
+import type { Column } from '../../../model/grid.js';
+import { measure } from '../../../model/label.js';
+import type { Item } from '../../figure.js';
+import { box, line, text } from '../../items.js';
 import type { Geometry } from '../geometry.js';
-import { box, line, text } from '../items.js';
-import { hasValueHeadings } from '../value-headings.js';
+import { hasValueHeadings } from './value-headings.js';
 
 /** Highlights a Byzantine process, a witness, or a viewer that notices no difference. */
 export function band(geometry: Geometry, row: Row, index: number): readonly Item[] {

@@ -1,12 +1,12 @@
-import { discOf, type Mark } from '../../model/diagram.js';
-import { measure } from '../../model/label.js';
+import { discOf, type Mark } from '../../../model/diagram.js';
+import { measure } from '../../../model/label.js';
+import type { Item, Point } from '../../figure.js';
+import { box, text } from '../../items.js';
+import { moved } from '../../plane.js';
+import * as symbols from '../../symbols.js';
 import { isBoxed } from '../axes/axis-of.js';
-import type { Item, Point } from '../figure.js';
 import type { Geometry } from '../geometry.js';
-import { box, text } from '../items.js';
-import { moved } from '../plane.js';
 import { stepBox } from '../step-box.js';
-import * as symbols from '../symbols.js';
 
 /** Draws a local step, a crash, a decision or a checkpoint. */
 export function markSymbol(geometry: Geometry, mark: Mark): readonly Item[] {

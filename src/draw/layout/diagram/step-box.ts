@@ -1,10 +1,10 @@
-import type { Mark } from '../model/diagram.js';
-import { measure } from '../model/label.js';
-import { splitLabel } from '../model/label-parts.js';
-import type { CentredBox, Item } from './figure.js';
-import { box, text } from './items.js';
+import type { Mark } from '../../model/diagram.js';
+import { measure } from '../../model/label.js';
+import { splitLabel } from '../../model/label-parts.js';
+import type { CentredBox, Item } from '../figure.js';
+import { box, text } from '../items.js';
+import { moved } from '../plane.js';
 import type { Metrics } from './metrics.js';
-import { moved } from './plane.js';
 
 /*
  * A timed diagram orders all events by time. It draws a step that has a text as a box on its

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { isCrossed } from '../../../src/draw/layout/crossing.js';
-import { flattened } from '../../../src/draw/layout/plane.js';
-import { layOutChain } from '../../../src/draw/table/table-figure.js';
-import type { Execution } from '../../../src/kernel/model/execution.js';
-import { composeExcerpt } from '../../../src/report/figure-content/compose-excerpt.js';
-import { runToEnd } from '../../../src/support/work.js';
-import { draws, law } from '../../law.js';
+import { isCrossed } from '../../../../src/draw/layout/diagram/crossing.js';
+import { flattened } from '../../../../src/draw/layout/plane.js';
+import { layOutChain } from '../../../../src/draw/table/table-figure.js';
+import type { Execution } from '../../../../src/kernel/model/execution.js';
+import { composeExcerpt } from '../../../../src/report/figure-content/compose-excerpt.js';
+import { runToEnd } from '../../../../src/support/work.js';
+import { draws, law } from '../../../law.js';
 
 /** Executions of two rounds in which one or two processes crash. */
 function executions(n: number): fc.Arbitrary<Execution> {

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import { type Obstacles, placeLabels } from '../../../src/draw/layout/arrow-labels.js';
-import type { CentredBox } from '../../../src/draw/layout/figure.js';
+import {
+  type Obstacles,
+  placeLabels,
+} from '../../../../src/draw/layout/diagram/layers/arrow-labels.js';
+import type { CentredBox } from '../../../../src/draw/layout/figure.js';
 
 const SIZE = { width: 40, height: 13 };
 const NOTHING: Obstacles = { boxes: [], lines: [0, 80], arrows: [] };
