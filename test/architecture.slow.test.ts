@@ -58,8 +58,9 @@ test('the code that composes a figure neither lays it out nor exports it', () =>
   expect([...reached].filter((file) => /^draw\/(layout|render|output)\//.test(file))).toEqual([]);
 });
 
-test('only the model of a diagram asks whether it is timed', () => {
-  const asking = [...sources].flatMap(([file, { text }]) => (/\bisTimed\b/.test(text) ? file : []));
+test('only the model of a diagram works out which time axis it has', () => {
+  const question = /\bisTimed\b|columns(\[0\]|\.some\().*kind [!=]== 'event'/;
+  const asking = [...sources].flatMap(([file, { text }]) => (question.test(text) ? file : []));
   expect(asking).toContain('draw/model/axis-kind.ts');
   expect(asking.filter((file) => !file.startsWith('draw/model/'))).toEqual([]);
 });

@@ -15,3 +15,20 @@ export function axisKindOf({ columns, isTimed, isCell }: Diagram): AxisKind {
   }
   return isCell ? 'cell' : 'rounds';
 }
+
+const HAS_ROUNDS: Readonly<Record<AxisKind, boolean>> = {
+  rounds: true,
+  cell: true,
+  causal: false,
+  timed: false,
+};
+
+/** Whether a diagram's columns are rounds, and not events. */
+export function hasRounds(diagram: Diagram): boolean {
+  return HAS_ROUNDS[axisKindOf(diagram)];
+}
+
+/** Whether a diagram has any rounds whose numbers can be shown above it. */
+export function hasRoundNumbers(diagram: Diagram): boolean {
+  return diagram.labels && hasRounds(diagram) && diagram.columns.length > 0;
+}

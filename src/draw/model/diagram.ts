@@ -113,7 +113,8 @@ export interface Diagram {
   readonly marks: readonly Mark[];
   readonly labels: boolean;
   /**
-   * Set for the cell of a table, which draws the bands itself.
+   * Set for the cell of a table. A cell has narrow rounds and faint process lines, and leaves the
+   * bands to the table.
    * @internal
    */
   readonly isCell?: boolean | undefined;

@@ -1,3 +1,4 @@
+import { hasRounds } from '../../model/axis-kind.js';
 import type { Arrow, Diagram, Emphasis, Mark } from '../../model/diagram.js';
 import type { Role } from '../figure.js';
 
@@ -70,8 +71,9 @@ export function isInFramedColumn({ violation, marks }: Diagram, { at }: Mark): b
 }
 
 /** Whether the rounds have so many messages that they would hide the lost ones. */
-export function isCrowded({ rows, columns, arrows, isSparse }: Diagram): boolean {
-  if (isSparse || columns[0]?.kind === 'event') {
+export function isCrowded(diagram: Diagram): boolean {
+  const { rows, arrows, isSparse } = diagram;
+  if (isSparse || !hasRounds(diagram)) {
     return false;
   }
   return rows.length > 7 && arrows.length > 3 * rows.length;

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../support/collections/groups.js';
 import { itemAt } from '../../../support/collections/item-at.js';
+import { hasRoundNumbers } from '../../model/axis-kind.js';
 import { type Arrow, type Diagram, discOf, type Mark, rowName } from '../../model/diagram.js';
 import type { Spot } from '../../model/grid.js';
 import { measure } from '../../model/label.js';
@@ -259,9 +260,8 @@ function passes({ from, to }: Arrow, { row, column, side }: Spot): boolean {
 }
 
 /** Whether rounds are numbered. A small diagram with a single round needs no number. */
-function hasHeader({ columns, labels }: Diagram, { isRoomy, header }: Metrics): boolean {
-  const isInRounds = columns.some((column) => column.kind !== 'event');
-  return labels && header > 0 && isInRounds && (columns.length > 1 || isRoomy);
+function hasHeader(diagram: Diagram, { isRoomy, header }: Metrics): boolean {
+  return hasRoundNumbers(diagram) && header > 0 && (diagram.columns.length > 1 || isRoomy);
 }
 
 /** Returns the height of the first row's checkpoint names, if rollback arrows go above them. */
