@@ -93,7 +93,7 @@ async function expandFile(
       outcome: 'holds',
       document,
       facts: () => ({ ...document.facts?.(), status }),
-      error: () => statusNote(status),
+      stderr: () => statusNote(status),
     };
   }
   const { diagnostic } = expanded;
@@ -101,6 +101,6 @@ async function expandFile(
     outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'fails',
     facts: () => selected({ diagnostics: [diagnostic] }, DIAGNOSTICS),
     findings: [{ source: file.name, diagnostic }],
-    error: ({ style }) => `${renderDiagnostic(diagnostic, file.name, style)}\n`,
+    stderr: ({ style }) => `${renderDiagnostic(diagnostic, file.name, style)}\n`,
   };
 }

@@ -131,9 +131,9 @@ export const declare: Declare = (command, context, toAction) => {
     .action(
       toAction(RESULT, async (options) => {
         const answer = await graph(context, options);
-        const error = () =>
+        const stderr = () =>
           `incomplete: the graph has more than ${grouped(limitOf(options))} states (--limit)\n`;
-        return answer.outcome === 'incomplete' ? { ...answer, error } : answer;
+        return answer.outcome === 'incomplete' ? { ...answer, stderr } : answer;
       }),
     );
 };

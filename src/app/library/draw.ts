@@ -35,7 +35,7 @@ export async function draw(
     const answer = await drawFigure(context, input.operands, parsed);
     if (answer.failure) throw answer.failure;
     return answer.document === undefined
-      ? renderDrawable(answer.picture(), parsed)
+      ? renderDrawable(answer.drawable(), parsed)
       : answer.document;
   } catch (error) {
     return rethrow(error);

@@ -26,7 +26,7 @@ export async function dispatch(
 ): Promise<Answers> {
   const [first, second] = argv;
   if (first === undefined) {
-    return programAnswer({ outcome: 'invalid', error: () => FIRST_STEPS });
+    return programAnswer({ outcome: 'invalid', stderr: () => FIRST_STEPS });
   }
   if (first === 'help' && second === 'notation') {
     const { NOTATION_HELP } = await import('./help/notation-help.js');
@@ -62,7 +62,7 @@ async function parseAndRun(
       const help = forShell(context, parsed.text);
       return programAnswer(
         parsed.isError
-          ? { outcome: 'invalid', error: () => help }
+          ? { outcome: 'invalid', stderr: () => help }
           : { outcome: 'holds', document: help },
       );
     }

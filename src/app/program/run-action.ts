@@ -55,12 +55,12 @@ function attachmentsOf({ attachment }: Reply): readonly Reply[] {
 function commandAnswer(command: CommandUnknownOpts, reply: Reply): CommandAnswer {
   const form = reply.form ?? (command.opts() as OutputForm);
   const format = form.json ? 'json' : formatIn(command, form);
-  return { command: nameOf(command), answer: withCachedPicture(reply), form: { ...form, format } };
+  return { command: nameOf(command), answer: withCachedDrawable(reply), form: { ...form, format } };
 }
 
 /** Both the notes on ignored options and the writer need the figure, which is slow to build. */
-function withCachedPicture(answer: Answer): Answer {
-  return answer.picture ? { ...answer, picture: once(answer.picture) } : answer;
+function withCachedDrawable(answer: Answer): Answer {
+  return answer.drawable ? { ...answer, drawable: once(answer.drawable) } : answer;
 }
 
 /** Returns a name such as "recover line". */

@@ -62,7 +62,7 @@ function withAdvice(answer: CheckedProofs, { advice = [] }: ProofInputs): Checke
     return answer;
   }
   const notes = advice.map((text) => `note: ${text}\n`).join('');
-  return { ...answer, error: (screen) => `${answer.error?.(screen) ?? ''}${notes}` };
+  return { ...answer, stderr: (screen) => `${answer.stderr?.(screen) ?? ''}${notes}` };
 }
 
 async function checkEach(

@@ -73,7 +73,7 @@ async function composeRing(
   if (fault) {
     await context.note((colours) => `${renderDiagnostic(fault, file?.name, colours)}\n`);
   }
-  return { picture, facts: () => ringFacts(picture, fault === undefined) };
+  return { drawable: picture, facts: () => ringFacts(picture, fault === undefined) };
 }
 
 /**
@@ -109,7 +109,7 @@ function composeForgeries(context: Context, request: DrawRequest): Composition {
 
   const [only, second] = steps;
   const picture = only && !second ? single(only, style) : strip(steps, { ...style, marks: false });
-  return { picture, facts: () => ({ executions: operands }) };
+  return { drawable: picture, facts: () => ({ executions: operands }) };
 }
 
 /** Returns a model that contains the executions. @throws CommandError if the options allow none */

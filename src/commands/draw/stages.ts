@@ -56,7 +56,7 @@ export interface ChosenOutline {
 }
 
 /** The content of a figure, with its notes. Only an animation is already rendered. */
-export type Composition = ({ readonly picture: Drawable } | { readonly svg: string }) & {
+export type Composition = ({ readonly drawable: Drawable } | { readonly svg: string }) & {
   /** What a scenario records. */
   readonly facts: () => Facts;
   /** Printed before the figure, such as a note on an invalid link. */

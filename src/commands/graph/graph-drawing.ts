@@ -37,7 +37,7 @@ export async function graphDrawing(context: Context, model: Model, names?: Names
     facets: graph.facetCount,
     components: components.sets,
   };
-  return { outcome: 'holds', data, picture: () => graphPicture(graph, names) };
+  return { outcome: 'holds', data, drawable: () => graphPicture(graph, names) };
 }
 
 function graphTooLarge(): CommandError {

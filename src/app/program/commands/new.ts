@@ -189,7 +189,7 @@ async function starter(
   return {
     outcome: 'holds',
     document,
-    error: () => `Wrote ${visible(output)}. ${visibleLines(next)}\n`,
+    stderr: () => `Wrote ${visible(output)}. ${visibleLines(next)}\n`,
   };
 }
 

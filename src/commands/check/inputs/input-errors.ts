@@ -89,6 +89,6 @@ export function withErrors<Verdicts extends Answer>(
     inputError: first.error,
     data: { ...failure.data, files, verified: false },
     findings: [...failures.flatMap(({ findings = [] }) => findings), ...(verdicts.findings ?? [])],
-    error: (screen) => failures.map(({ text }) => text?.(screen)).join(''),
+    stderr: (screen) => failures.map(({ text }) => text?.(screen)).join(''),
   };
 }

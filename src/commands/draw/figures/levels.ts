@@ -45,14 +45,14 @@ export function composeLevels(subject: ComputedSubject, request: DrawRequest): C
 
   const { statements } = annotations;
   if (statements === undefined) {
-    return { picture: levelsPicture(link, style), facts };
+    return { drawable: levelsPicture(link, style), facts };
   }
 
   const examples = [statements.theorem ?? [], statements.others].flat();
   assertChainDrawable(model, examples.flatMap(({ steps }) => steps).length);
   const instances = examples.map(({ line, values }) => ({ line, values }));
   return {
-    picture: statementsPicture(whole, statements, style),
+    drawable: statementsPicture(whole, statements, style),
     facts: () => ({ ...facts(), statements: instances }),
   };
 }

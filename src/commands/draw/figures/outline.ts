@@ -31,7 +31,7 @@ export async function composeOutline(
 
   const remark = annotations.isSketch ? ' (a sketch, whose gaps sameview has filled)' : '';
   return {
-    picture: { ...outline, title: outline.title + remark },
+    drawable: { ...outline, title: outline.title + remark },
     facts: () => (subject.kind === 'file' ? excerptFacts(subject.excerpt, {}) : sizeFacts(chain)),
   };
 }

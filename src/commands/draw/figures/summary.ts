@@ -29,15 +29,15 @@ import { sizeFacts } from './outline.js';
 export function composeSummary(summary: ChosenSummary, request: DrawRequest): Composition {
   const { subject, chain } = summary;
   if (subject.kind === 'computed') {
-    const picture = pictureOf(summary, request, proofStyleFor(subject, request).chooseBlanks);
-    return { picture, facts: () => sizeFacts(chain) };
+    const drawable = pictureOf(summary, request, proofStyleFor(subject, request).chooseBlanks);
+    return { drawable, facts: () => sizeFacts(chain) };
   }
 
   const blanks = blankStepsOf(subject, request);
   const chooseBlanks = (shown: Excerpt): ReadonlySet<bigint> =>
     new Set(blanks.flatMap((blank) => indexOfSame(blank, shown) ?? []));
-  const picture = pictureOf(summary, request, request.blanks && chooseBlanks);
-  return { picture, facts: () => excerptFacts(subject.excerpt, {}) };
+  const drawable = pictureOf(summary, request, request.blanks && chooseBlanks);
+  return { drawable, facts: () => excerptFacts(subject.excerpt, {}) };
 }
 
 /** Whether a summary shows the executions of all these steps. */

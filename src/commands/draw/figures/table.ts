@@ -29,7 +29,7 @@ export async function composeTable(
   const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
 
   return {
-    picture: await perform(context, task, work),
+    drawable: await perform(context, task, work),
     facts: () => excerptFacts(selected, {}),
     notesBefore: [...notesBefore, ...notesOnSmallBlanks(shown, request)],
   };
@@ -58,7 +58,7 @@ export function composeEnds(subject: ExcerptSubject, request: DrawRequest): Comp
   }
 
   return {
-    picture: endsTable(shown, style),
+    drawable: endsTable(shown, style),
     facts: () => excerptFacts(selected, { ends: true }),
     notesBefore,
   };

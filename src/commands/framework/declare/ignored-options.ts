@@ -45,7 +45,7 @@ function diagramFormat({ answer, form }: Answered): readonly string[] {
   const { format = 'text', reporter = 'human' } = form;
   if (reporter !== 'human') return [];
   if (answer.page !== undefined) return ['html'];
-  const isReport = format === 'text' && (answer.text !== undefined || !answer.picture);
+  const isReport = format === 'text' && (answer.text !== undefined || !answer.drawable);
   return DIAGRAM_FORMATS.includes(format) && (!isReport || answer.textHasPicture) ? [format] : [];
 }
 
@@ -63,13 +63,13 @@ async function whyNotSupported(
 ): Promise<string | undefined> {
   const { KIND_OPTIONS, kindOf } = await import('../../../draw/output/drawable.js');
   const flag = KIND_OPTIONS.find((it) => it === long);
-  const picture = answers.find((it) => diagramFormat(it).length > 0)?.answer.picture;
-  if (flag === undefined || picture === undefined) return undefined;
-  const { options, noun } = kindOf(picture());
+  const drawable = answers.find((it) => diagramFormat(it).length > 0)?.answer.drawable;
+  if (flag === undefined || drawable === undefined) return undefined;
+  const { options, noun } = kindOf(drawable());
   return options.includes(flag) ? undefined : `on ${noun}`;
 }
 
 /** For an option that has no effect if the answer is a figure. */
 export function onFigure({ answer }: OptionUse): string | undefined {
-  return answer.picture && 'on a figure';
+  return answer.drawable && 'on a figure';
 }

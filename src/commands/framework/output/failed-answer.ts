@@ -8,10 +8,10 @@ import { DIAGNOSTICS, reportFields } from '../declare/result.js';
 export function failedAnswer(
   command: string,
   { diagnostic, source }: CommandError,
-): Omit<Answer, 'picture' | 'document'> {
+): Omit<Answer, 'drawable' | 'document'> {
   const answer: Answer = {
     outcome: isIncomplete(diagnostic.code) ? 'incomplete' : 'invalid',
-    error: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
+    stderr: ({ style }) => `${renderDiagnostic(diagnostic, source, style)}\n`,
     data: { verdict: 'invalid', source, diagnostics: [diagnostic] },
     findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
   };

@@ -84,7 +84,7 @@ export async function withCounterexample(
   }
   const all = { ...figure, ...(verdict.attachment && { attachment: verdict.attachment }) };
   return output === '-'
-    ? { ...all, outcome: verdict.outcome, data: verdict.data!, error: verdict.text! }
+    ? { ...all, outcome: verdict.outcome, data: verdict.data!, stderr: verdict.text! }
     : { ...verdict, attachment: all };
 }
 
@@ -156,7 +156,7 @@ export async function figureReply(
   };
   return {
     outcome,
-    picture: () => executionFigure(drawn, style),
+    drawable: () => executionFigure(drawn, style),
     form: { format, output, title, caption, legend, standalone, width, scale, theme },
   };
 }

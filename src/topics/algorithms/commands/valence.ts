@@ -117,7 +117,7 @@ export const declare: Declare = (command, context, toAction) => {
         const drawn: Reply = {
           outcome: answer.outcome,
           data: answer.data!,
-          picture: () => valenceTree(valences, figureNames(options) ?? DEFAULT_NAMES),
+          drawable: () => valenceTree(valences, figureNames(options) ?? DEFAULT_NAMES),
           form: { ...options, reporter: 'human', json: undefined },
         };
         if (hasFigure && reporter === 'human') return drawn;

@@ -68,7 +68,7 @@ function duelAnswer(lasso: Lasso, options: MessagesChoice & NamingOptions): Answ
     outcome: 'holds',
     text: () => duelText(lasso, picture()),
     data: lasso,
-    picture: () => picture(namingOf(options)),
+    drawable: () => picture(namingOf(options)),
   };
 }
 
@@ -78,7 +78,7 @@ function noLoopAnswer(actions: number): Answer {
     outcome: 'incomplete',
     text: () => `incomplete: no loop was found in ${actions} actions.\n`,
     data: { outcome: { kind: 'limit' }, actions },
-    picture: () => {
+    drawable: () => {
       throw usageError(`no loop was found in ${actions} actions, so there is nothing to draw`);
     },
   };

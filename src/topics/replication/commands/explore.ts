@@ -82,7 +82,7 @@ function explorationAnswer(
     // The first release called this field `places`.
     data: { ...exploration, places: exploration.localStates },
     findings: [explorationFinding(exploration)],
-    picture: () =>
+    drawable: () =>
       messageFigure(
         counterexampleRun(violated()),
         counterexampleAccount(violated(), namingOf(choice) ?? DEFAULT_NAMES),

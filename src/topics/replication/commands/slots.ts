@@ -33,10 +33,10 @@ export function slotsAnswer(
   history: SlotHistory,
   steps: readonly number[],
   options: OutputForm & { readonly table?: number | undefined },
-): Pick<Answer, 'text' | 'textHasPicture' | 'picture'> {
+): Pick<Answer, 'text' | 'textHasPicture' | 'drawable'> {
   const tables = slotTables(history, chosenTables(steps, options.table));
   return {
-    picture: () => tables,
+    drawable: () => tables,
     textHasPicture: true,
     text: (screen) => {
       const width = options.width ?? screen.width;

@@ -132,7 +132,7 @@ function storyAnswer({ story, found }: PlayedStory, source: string, options: Sto
     },
     data: storyData(story, found),
     findings: [storyFinding(source, found)],
-    picture: () => {
+    drawable: () => {
       const recording = recordStory(story, found).recording();
       return messageFigure(
         recording,

@@ -188,5 +188,5 @@ function drawTrace(trace: RecordedTrace, logs: JoinedLogs, options: TraceOptions
   const processes = trace.run.names.map((it) => loggedName(it, names));
   const account = { title: logs.name, caption, names: { ...names, processes } };
   const figure = messageFigure(trace.recording, account, options, hint);
-  return { outcome, picture: () => figure };
+  return { outcome, drawable: () => figure };
 }

@@ -149,7 +149,7 @@ function lineAnswer(findings: Findings, source: string, options: LineOptions): A
       return recoveryData(findings);
     },
     findings: [recoveryFinding(source, subject, recovery)],
-    picture: () => pictureOf(findings, options, draw),
+    drawable: () => pictureOf(findings, options, draw),
     documents: {
       dot: () => recoveryDot(findings),
       run: () => formatRun(subject.run, subject.names),
@@ -161,7 +161,7 @@ function questionAnswer(findings: Findings, options: LineOptions): Answer {
   const format = formatOf(FORMATS, options);
   if (!PICTURE_FORMATS.some((it) => it === format))
     throw usageError(`--question draws a diagram, so it cannot be used with the format ${format}`);
-  return { outcome: 'holds', picture: () => pictureOf(findings, options, questionFigure) };
+  return { outcome: 'holds', drawable: () => pictureOf(findings, options, questionFigure) };
 }
 
 /**

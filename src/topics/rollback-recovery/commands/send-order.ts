@@ -23,7 +23,7 @@ export function withOrder(
   return {
     ...answer,
     text: (screen) => String(answer.text!(screen)).replace('\n', `\n${words}\n`),
-    ...(isFigure && { error: () => `note: ${words}\n` }),
+    ...(isFigure && { stderr: () => `note: ${words}\n` }),
     data: { ...answer.data, dependsOnSendFirst: true },
     findings: answer.findings!.map(qualified),
   };

@@ -102,8 +102,8 @@ async function textOf(
 function figureOf(
   impossible: Impossibility,
   { json: _, ...options }: EvidenceFiles,
-): Pick<Reply, 'picture' | 'form'> {
-  return { picture: () => pictureOf(impossible, options), form: options };
+): Pick<Reply, 'drawable' | 'form'> {
+  return { drawable: () => pictureOf(impossible, options), form: options };
 }
 
 function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable {

@@ -69,8 +69,8 @@ export async function recordOf(
     isContinued && 'Students who were already in it keep their variants. Delete it to start over.',
     copy && `The previous file is saved as ${copy}.`,
   ];
-  const error = () => notes.map((it) => (it ? `${visible(it)}\n` : '')).join('');
-  return { outcome: 'holds', form: { output: path }, document, error };
+  const stderr = () => notes.map((it) => (it ? `${visible(it)}\n` : '')).join('');
+  return { outcome: 'holds', form: { output: path }, document, stderr };
 }
 
 function recordPath({ output, split }: RecordOptions): string | undefined {
