@@ -66,6 +66,10 @@ export function fitted(figure: Figure, maxScale: number, room: FigureRoom): Fitt
 /** A figure without small text does not shrink further than one with it. */
 const LARGEST_FONT = 12;
 
+export function isLegible({ textSize }: FittedFigure): boolean {
+  return isAtLeast(textSize, LEGIBLE_TEXT);
+}
+
 /** Compares two sizes, apart from rounding errors. */
 export function isAtLeast(size: number, wanted: number): boolean {
   return size >= wanted - 1e-6;

@@ -5,10 +5,12 @@ import type { SheetOptions } from '../layout/lay-out-picture.js';
 import { titled } from '../layout/title.js';
 import { beamer } from '../render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../render/mermaid.js';
+import { svg } from '../render/svg.js';
 import { type TextOptions, textTitle } from '../render/text.js';
 import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
 import type { PictureFormat } from './formats.js';
-import { type ScalingOptions, scaledSvg, scaledTikz } from './scaled-figure.js';
+import { pagedTikz } from './paged-tikz.js';
+import { layOutForSvg, layOutForTikz, type ScalingOptions } from './scaled-figure.js';
 import { characterNotes } from './tex-notes.js';
 
 /** How to render a figure. PNG and PDF are rendered as SVG here, and converted later. */
@@ -30,7 +32,7 @@ export interface Rendering extends ScalingOptions {
 export function render(drawable: Drawable, rendering: Rendering): string {
   const { format, note } = rendering;
   const frame = framed(versionFor(format, drawable), rendering);
-  const output = renderFrame(frame, rendering);
+  const output = layOutAndExport(frame, rendering);
 
   if (format === 'tikz' || format === 'beamer') {
     for (const message of characterNotes(output)) {
@@ -76,8 +78,8 @@ function framed(drawable: Drawable, rendering: Rendering): Frame {
   return { body, title, caption };
 }
 
-function renderFrame(frame: Frame, rendering: Rendering): string {
-  const { format, legend } = rendering;
+function layOutAndExport(frame: Frame, rendering: Rendering): string {
+  const { format, legend, theme } = rendering;
   const kind = kindOf(frame.body);
   const style = { ascii: format === 'ascii', legend: legend !== false, legendWords: legend };
   const layOutAtWidth = (width?: number) =>
@@ -91,12 +93,16 @@ function renderFrame(frame: Frame, rendering: Rendering): string {
       return renderMermaid(frame);
     case 'beamer':
       return renderSlides(frame, style, rendering);
-    case 'tikz':
-      return scaledTikz(layOutAtWidth, kind, rendering);
+    case 'tikz': {
+      const fittedFigure = layOutForTikz(layOutAtWidth, kind, rendering);
+      return pagedTikz(fittedFigure, kind, rendering);
+    }
     case 'svg':
     case 'png':
-    case 'pdf':
-      return scaledSvg(layOutAtWidth, kind, rendering);
+    case 'pdf': {
+      const { figure, scale } = layOutForSvg(layOutAtWidth, kind, rendering);
+      return svg(figure, { scale, theme });
+    }
   }
 }
 

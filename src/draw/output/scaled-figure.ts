@@ -1,30 +1,20 @@
 import type { Figure } from '../layout/figure.js';
-import { pagesOf, unbrokenParts } from '../layout/pages.js';
-import { svg } from '../render/svg.js';
 import type { PictureTheme } from '../render/svg-style.js';
-import { tikz, tikzColumn, tikzPages, UNIT } from '../render/tikz.js';
+import { UNIT } from '../render/tikz.js';
 import type { FigureKind } from './drawable.js';
 import {
   type FigureRoom,
   type FittedFigure,
   fitFigure,
   fitted,
-  isAtLeast,
+  isLegible,
   LEGIBLE_TEXT,
 } from './fit.js';
-import { shrinkNote, shrinkWarning } from './tex-notes.js';
-import {
-  A4_TEXT_HEIGHT,
-  type PictureWidth,
-  pixels,
-  shareOf,
-  TEXT_COLUMN,
-  TEXT_HEIGHT,
-} from './width.js';
+import { type PictureWidth, pixels, shareOf, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /*
- * Scales a figure to the requested width, and writes it as SVG or TikZ. A figure is laid out in
- * figure units, which are pixels in SVG and `UNIT` points in TikZ.
+ * Finds the layout and the scale at which a figure fits the requested width, for which it may try
+ * several layouts. They are in figure units, which are pixels in SVG and `UNIT` points in TikZ.
  */
 
 export interface ScalingOptions {
@@ -46,14 +36,14 @@ export interface ScalingOptions {
 /** Lays out a figure within a width, or else at its natural width. */
 type LayOut = (width?: number) => Figure;
 
-/** Renders a figure as SVG, which is never cut into pages. */
-export function scaledSvg(
+/** Lays out a figure for SVG, which is never cut into pages. */
+export function layOutForSvg(
   layOut: LayOut,
   { hasOwnScale }: FigureKind,
-  { width, scale = 1, theme, note }: ScalingOptions,
-): string {
+  { width, scale = 1, note }: ScalingOptions,
+): Pick<FittedFigure, 'figure' | 'scale'> {
   if (width === undefined || width.kind === 'tex') {
-    return svg(layOut(), { scale, theme });
+    return { figure: layOut(), scale };
   }
 
   // A width in pixels is for a screen, on which a figure shrinks only if it is too wide.
@@ -66,34 +56,23 @@ export function scaledSvg(
   if (!isLegible(fit) && !isAsRequested) {
     note?.(smallTextNote(fit, room, layOut));
   }
-  return svg(fit.figure, { scale: fit.scale, theme });
+  return fit;
 }
 
-/** Renders a figure as TikZ, on as many pages as it needs. */
-export function scaledTikz(layOut: LayOut, kind: FigureKind, options: ScalingOptions): string {
-  const { width, scale = 1, standalone, note } = options;
+/** Lays out a figure for TikZ, so that each of its rows fits on a page. */
+export function layOutForTikz(
+  layOut: LayOut,
+  kind: FigureKind,
+  options: ScalingOptions,
+): FittedFigure {
+  const { width, scale = 1, note } = options;
   const height = pageHeight(options) / UNIT;
   const room = { width: tikzWidth(width), height, scale, hasOwnScale: kind.hasOwnScale };
   const fit = fitFigure(layOut, room);
   if (!isLegible(fit)) {
     note?.(smallTextNote(fit, room, layOut));
   }
-
-  const source = pagedTikz(fit, height / fit.scale, kind, options);
-  if (width?.kind !== 'tex' || standalone) {
-    return source;
-  }
-
-  // TeX shrinks the figure further if the expression turns out to be narrower than expected.
-  const shrinking = shrinkNote(fit, width.length);
-  if (shrinking) {
-    note?.(shrinking);
-  }
-  return source + shrinkWarning(fit, width.length);
-}
-
-function isLegible({ textSize }: FittedFigure): boolean {
-  return isAtLeast(textSize, LEGIBLE_TEXT);
+  return fit;
 }
 
 /** Returns the maximum width in figure units. */
@@ -112,55 +91,9 @@ function tikzWidth(width: PictureWidth | undefined): number {
 const PAGE_RATIO = 25.7 / 17;
 
 /** Returns the height of a page in points. Wider text has smaller margins, so it is taller too. */
-function pageHeight({ width, height }: ScalingOptions): number {
+export function pageHeight({ width, height }: ScalingOptions): number {
   const proportional = width?.kind === 'length' ? PAGE_RATIO * width.points : 0;
   return height ?? Math.max(TEXT_HEIGHT, proportional);
-}
-
-/** The points that a caption of one line adds to a float. */
-const CAPTION_HEIGHT = 25;
-
-/**
- * Writes a figure so that LaTeX can end a page between its rows, and notes if it fits no float.
- * @param letter the height of the text on letter paper, in figure units before scaling
- */
-function pagedTikz(
-  fit: FittedFigure,
-  letter: number,
-  { shorter }: FigureKind,
-  { width, height, standalone, theme, note }: ScalingOptions,
-): string {
-  const { figure, rows, scale } = fit;
-  const within = width?.kind === 'tex' ? width.length : undefined;
-  const style = { scale, standalone, within, theme };
-  const remedy = `put it outside a figure environment${shorter ? `, or ${shorter}` : ''}`;
-
-  const a4 = height === undefined ? Math.max(letter, A4_TEXT_HEIGHT / UNIT / scale) : letter;
-  const parts = unbrokenParts(rows, letter);
-  const pages = pagesOf(parts, figure.height <= a4 ? a4 : letter);
-  if (pages.length !== 1) {
-    note?.(pagesNote(pages.length, fit, standalone ? undefined : remedy));
-    return standalone ? tikzPages(pages, style) : tikzColumn(parts, style);
-  }
-  if (standalone) {
-    return tikz(figure, style);
-  }
-
-  const floatHeight = figure.height + CAPTION_HEIGHT / UNIT / scale;
-  if (!isAtLeast(letter, floatHeight)) {
-    const paper = floatHeight > a4 ? 'A4 or letter' : 'letter';
-    note?.(`this figure is too tall for a float with a caption on ${paper} paper, so ${remedy}`);
-  }
-  return isAtLeast(letter, figure.height) ? tikz(figure, style) : tikzColumn(parts, style);
-}
-
-function pagesNote(pages: number, fit: FittedFigure, remedy: string | undefined): string {
-  const problem = `this figure continues over ${pages} pages`;
-  if (remedy === undefined) {
-    return problem;
-  }
-  const alternative = isLegible(fit) ? '; a lower --scale gives smaller text instead' : '';
-  return `${problem}, so ${remedy}${alternative}`;
 }
 
 /** The number of ever larger widths to try for a figure whose text is too small. */
