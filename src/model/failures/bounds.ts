@@ -20,8 +20,8 @@ export const CRASHES: Bound<Model> = {
 };
 
 /**
- * Consensus with omission failures, which needs no more rounds than with crashes (see the docs on
- * failure models).
+ * Consensus with omission failures, which needs no more rounds than with crashes (see
+ * docs/more/other-models.md).
  */
 export const OMISSIONS: Bound<Model> = {
   most: maxConsensusRounds,

@@ -42,7 +42,7 @@ export const MESSAGE_LOSS: FailureKind = {
 /**
  * The number of rounds needed to flood one process's knowledge to all processes. Once k processes
  * know a value, it takes k lost messages to hide it from one other process. A chain exists for any
- * smaller number of rounds (see the docs on failure models).
+ * smaller number of rounds (see src/similarity/README.md).
  */
 function floodingRounds({ n, f }: Model): number {
   if (n > 1 && f >= n - 1) return Number.POSITIVE_INFINITY;

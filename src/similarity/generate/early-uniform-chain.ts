@@ -24,6 +24,7 @@ export function earlyUniformChain(model: Model, e: number): Chain {
 /**
  * If the deadline is the last round, one link hides what p knows before it: p reaches only q, which
  * must decide and then crashes. Uniform agreement makes the others follow q's decision.
+ * Silencing p instead would take one crash more than the deadline covers, whereas q sees at most e.
  */
 class EarlyUniformLemmas extends TextbookLemmas {
   protected override unnoticed(

@@ -11,6 +11,11 @@ import { isBivalent, type Prospect, type RoundConfiguration, type ValenceGraph }
 /**
  * Aguilera and Toueg's proof (1999), applied to an algorithm with r ≤ min(f, n−2) rounds. Its
  * valences are those of the model with at most one crash per round.
+ *
+ * Some initial configuration is bivalent. Otherwise, two that differ in one input would have
+ * different valences, although they are indistinguishable if that process crashes before sending.
+ * Likewise, if a bivalent configuration had no bivalent successor, dropping one message of a
+ * crashing process would flip the valence, which nobody notices if its receiver crashes next.
  */
 export interface BivalenceProof {
   /**
