@@ -152,6 +152,18 @@ test('--fix leaves a file without a fix alone, and says so', async () => {
   expect(stderr).toContain('was not changed, because no fix was found');
 });
 
+test.each([
+  ['lines', '#\n'.repeat(2000)],
+  ['characters in a line', `#${'-'.repeat(10_000)}\n`],
+  ['bytes', `#${'-'.repeat(999)}\n`.repeat(201)],
+  ['bytes to be read', `#${'-'.repeat(999)}\n`.repeat(2001)],
+])('--fix names its limits if a file has too many %s', async (_, padding) => {
+  const path = write('a.chain', WRONG + padding);
+  const { exit, stderr } = await sameview(['check', path, '--fix']);
+  expect([exit, read(path)]).toEqual([1, WRONG + padding]);
+  expect(stderr).toContain('at most 2,000 lines, 10,000 characters in a line, and 200 kB');
+});
+
 test('--fix changes a scenario only if it is named', async () => {
   const scenario = write('a.chain', `# expect: rejected\n${WRONG}`);
   const draft = write('b.chain', WRONG);
