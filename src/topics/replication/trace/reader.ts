@@ -377,7 +377,7 @@ function sortedJson(value: unknown): string {
 }
 
 const NO_SERVERS = 'several etcd traces need a header that lists the servers';
-const SERVERS_HINT = 'pass it with --header';
+const SERVERS_HINT = 'write one with "protocol":"raft" and "servers", and pass it with --header';
 
 const NO_EXCERPTS = 'only a Raft log can be an excerpt, not a Paxos or etcd trace';
 
