@@ -30,3 +30,16 @@ test.each([
   expect(exit).toBe(2);
   expect(stderr.split('hint: ')[1]).toContain(name);
 });
+
+test('a remark in a comment is not listed as the name of an execution', async () => {
+  const file = write('a.chain', `${HEADER}000 # start\n~p1 000 p0@1-p2 # lose one message\n`);
+  const { stderr } = await sameview(['draw', file, '--at', 'nope']);
+  expect(stderr).toMatch(/names such as start\n$/);
+});
+
+test('the hint for a generated chain suggests a name that is in that chain', async () => {
+  const line = 'draw -n 3 -f 1 --validity commit --at';
+  const { stderr } = await sameview(`${line} α^0`);
+  const [, name] = /a name such as (\S+)/.exec(stderr) ?? [];
+  expect(await sameview(`${line} ${name}`)).toMatchObject({ exit: 0 });
+});
