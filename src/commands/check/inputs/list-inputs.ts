@@ -42,7 +42,7 @@ export async function listInputs(
     return { ...listing, isGiven, namesFiles };
   }
   const { withEachFileOnce } = await import('./distinct-files.js');
-  const advice = listings.flatMap((listed) => listed.advice ?? []);
+  const advice = [...new Set(listings.flatMap((listed) => listed.advice ?? []))];
   return {
     ...(await withEachFileOnce(context.files, listing, operands)),
     advice,

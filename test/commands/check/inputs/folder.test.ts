@@ -39,6 +39,12 @@ test('check FOLDER ends with the advice to replay its scenarios', async () => {
   expect((await sameview(['check', folder])).stderr).toMatch(/run: sameview scenarios .*\n$/);
 });
 
+test('a folder that is named twice gets the advice about its scenarios once', async () => {
+  write('a.chain', `# expect: rejected\n${CHAIN}`);
+  const { stderr } = await sameview(['check', folder, folder]);
+  expect(stderr.match(/this folder has scenarios/g)).toHaveLength(1);
+});
+
 posixTest('check FOLDER fails on a symbolic link to a proof that is gone', async () => {
   write('a.chain', CHAIN);
   symlinkSync(join(folder, 'moved.chain'), join(folder, 'b.chain'));
