@@ -116,6 +116,13 @@ test('a backup is skipped only if its original is verified, and it is not named'
   expect(files).toHaveLength(5);
 });
 
+test('a named backup is verified, even if its folder lists it under another path', async () => {
+  write('a.chain', PROOF);
+  write('a.chain.bak', UNFINISHED);
+  const named = `${folder}/./a.chain.bak`;
+  expect(await report('verify', folder, named)).toMatchObject({ exit: 1, proofs: 2 });
+});
+
 posixTest.each(['check', 'verify'])(
   '%s counts a file once, however it is named',
   async (command) => {
