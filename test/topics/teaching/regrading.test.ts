@@ -172,3 +172,14 @@ slowTest('a backup is not paired with the leftover record of a deleted one', asy
   );
   expect(Object.keys(written)).toContain('g.csv.2.bak');
 });
+
+slowTest('an outdated edit is no longer reported once it has been corrected', async () => {
+  const resubmitted = { ...(await editedClass()), 'in/Bob/proof.chain': PROOF };
+  const { stdout, written, text } = await graded(resubmitted, IN_PLACE);
+  expect(stdout).toContain('out of date: Bob: proof 3');
+
+  const table = text('g.csv').replace(/,3(?=,"?sum )/, ',2');
+  const corrected = await graded({ ...resubmitted, ...written, 'g.csv': table }, IN_PLACE);
+  expect(corrected.points).toEqual({ Ada: [4], Bob: [2] });
+  expect(corrected.stdout).not.toContain('out of date');
+});
