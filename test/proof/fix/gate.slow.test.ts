@@ -122,3 +122,14 @@ test("the author's own X ~ X does not prevent a fix elsewhere", async () => {
   const draft = 'n=3 f=1\n000 ~ 000\n~p2 000 p0@1-p2';
   expect(edited(draft, await reportsOn(draft, ''))).toBe(draft.replace('~p2', '~p1'));
 });
+
+test('a fix that breaks the next larger n is withheld only if the text has variables', async () => {
+  // For n=3, the last witness must be p2. For n=4, it must stay p1.
+  const plain = 'n=3 f=1\nα^0 ~p1 α_1^0 ~p1 α_2^0';
+  expect(edited(plain, await reportsOn(plain, ''))).toBe(plain.replace('~p1 α_2', '~p2 α_2'));
+
+  const general = `${plain}\nβ_j^i ~ β_{j-1}^i`;
+  const reports = await reportsOn(general, '');
+  expect(reports[0]!.verdict).toBe('rejected');
+  expect(edited(general, reports) ?? '').not.toContain('~p2');
+});
