@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TIMED_AXIS } from '../../../../src/draw/layout/diagram/axes/timed-axis.js';
-import { panels } from '../../../../src/draw/layout/diagram/panels.js';
+import { panels, slice } from '../../../../src/draw/layout/diagram/panels.js';
 import { type Diagram, diagram } from '../../../../src/draw/model/diagram.js';
 import { law } from '../../../law.js';
 import { run } from '../../examples.js';
@@ -53,3 +53,19 @@ test('the timed axis would rather cut a message than separate a step from its ca
     [1, 3],
   ]);
 });
+
+test.each([
+  { direction: 'downward', sender: 0, receiver: 2, cutRow: 1.5 },
+  { direction: 'upward', sender: 2, receiver: 0, cutRow: 0.5 },
+])(
+  'the timed axis cuts $direction messages just before they reach the row of their receiver',
+  ({ sender, receiver, cutRow }) => {
+    const threeColumns = diagram(run('000', 3));
+    const from = { row: sender, column: 0, side: 'middle' } as const;
+    const to = { row: receiver, column: 2, side: 'middle' } as const;
+    const arrows = [{ ...threeColumns.arrows[0]!, from, to }];
+    const timed: Diagram = { ...threeColumns, isTimed: true, arrows };
+    expect(slice(timed, 0, 1).arrows).toMatchObject([{ to: { row: cutRow } }]);
+    expect(slice(timed, 1, 3).arrows).toMatchObject([{ from: { row: cutRow } }]);
+  },
+);
