@@ -26,6 +26,10 @@ test.each([[[]], [['a']], [['@b/c']]])(
   },
 );
 
+test('npm test asks for the development dependencies, which npm may be set to omit', () => {
+  expect(firstStep(['a']).stdout).toContain('--include=dev');
+});
+
 test('npm test does not install again', () => {
   expect(firstStep(['a', '@b/c'])).toMatchObject({ status: 0, stdout: '' });
 });
