@@ -40,10 +40,7 @@ export function withLanguages<A extends unknown[], O extends OptionValues, G ext
       option(
         '--exec <command>',
         'run the algorithm as a program in any language that speaks the line protocol',
-        {
-          group: 'algorithm',
-          path: 'code',
-        },
+        { group: 'algorithm', path: 'code' },
       ),
     )
     .addOption(
