@@ -29,7 +29,7 @@ export async function parseCommandLine(
     async (...parsed) => {
       // Commander passes the command after its arguments and options.
       const command = parsed.at(-1) as CommandUnknownOpts;
-      action = { command, result, reply: () => reply(...parsed) };
+      action = { command, result, run: () => reply(...parsed) };
     };
   await declareProgram(program, commandsToLoad(argv), hostCommands, (declare, command) =>
     declare(command, context, toAction),

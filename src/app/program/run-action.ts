@@ -24,7 +24,7 @@ export interface ParsedAction {
   readonly command: CommandUnknownOpts;
   /** Selects the facts that a scenario records. */
   readonly result: ResultOf;
-  readonly reply: () => Reply | Promise<Reply>;
+  readonly run: () => Reply | Promise<Reply>;
 }
 
 /**
@@ -37,7 +37,7 @@ export async function runAction(context: ProgramContext, action: ParsedAction): 
   context.setOptionRules(rules);
   await checkExtension(context, command);
 
-  const reply = await action.reply();
+  const reply = await action.run();
   const attachments = attachmentsOf(reply).map((attached) => commandAnswer(command, attached));
   const main = { ...commandAnswer(command, reply), result, paths: pathsOf(command) };
 

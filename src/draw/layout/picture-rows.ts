@@ -5,7 +5,7 @@ import {
   type DrawnRelation,
   type Picture,
   type PictureCell,
-  stagesOf,
+  segmentsOf,
   symbolOf,
 } from '../model/picture.js';
 import { flow, proseBlock, row, space, stack } from './arrange.js';
@@ -20,7 +20,7 @@ import { implies } from './symbols.js';
 /*
  * Arranges a picture's cells in rows. A cell is one diagram with its name and the symbol, such as
  * ~p1, that relates it to the previous diagram. In a chain, a cell without that symbol starts a new
- * stage.
+ * segment.
  */
 
 /** Font sizes, the minimum width of a relation symbol's slot, and the gap between panels. */
@@ -52,10 +52,10 @@ const MAX_SLOPE = 1.6;
 /** How far a decision may extend over its neighbours. */
 const OVERHANG = 6;
 
-/** Lays out a picture's diagrams in rows of at most `limit`. Each stage starts a new row. */
+/** Lays out a picture's diagrams in rows of at most `limit`. Each segment starts a new row. */
 export function cellRows(picture: Picture, size: Size, limit: number): readonly Block[] {
   const { cells, isChain = false } = picture;
-  const stages = stagesOf(cells);
+  const segments = segmentsOf(cells);
   const solved = cells.map((cell) => cell.solution ?? cell);
   const shape = {
     size,
@@ -75,9 +75,11 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     .filter((it) => (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin)
     .map((it) => new RowLayout(shape, spaced(it)));
   const unwrapped = [natural, ...squeezed].find((layout) =>
-    stages.every((stage) => layout.capacity(stage) === stage.length),
+    segments.every((segment) => layout.capacity(segment) === segment.length),
   );
-  return stages.flatMap((stage) => (unwrapped ? unwrapped.row(stage) : natural.wrapped(stage)));
+  return segments.flatMap((segment) =>
+    unwrapped ? unwrapped.row(segment) : natural.wrapped(segment),
+  );
 }
 
 interface Shape {
@@ -123,10 +125,10 @@ class RowLayout {
   }
 
   /** Later rows start with a relation symbol, so the first row is indented by the same amount. */
-  wrapped(stage: readonly PictureCell[]): readonly Block[] {
+  wrapped(segment: readonly PictureCell[]): readonly Block[] {
     const { limit, slot } = this.shape;
-    const indent = stage.some((cell) => cell.relation) ? slot : 0;
-    const blocks = stage.map((cell, i) => this.#cell(cell, i === 0 ? indent : 0));
+    const indent = segment.some((cell) => cell.relation) ? slot : 0;
+    const blocks = segment.map((cell, i) => this.#cell(cell, i === 0 ? indent : 0));
     return flow(blocks, limit, this.#gap).map((it) => this.#joined(it));
   }
 

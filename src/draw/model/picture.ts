@@ -196,8 +196,8 @@ export function stripTitle(names: readonly (string | undefined)[]): string {
   return count(names.length, 'execution') + ends;
 }
 
-/** Splits a chain before each cell that has no relation. Other pictures have a single stage. */
-export function stagesOf(cells: readonly PictureCell[]): readonly (readonly PictureCell[])[] {
+/** Splits a chain before each cell that has no relation. Other pictures have a single segment. */
+export function segmentsOf(cells: readonly PictureCell[]): readonly (readonly PictureCell[])[] {
   const isRelated = cells.some(({ relation }) => relation);
   const starts = cells.flatMap(({ relation }, i) =>
     i === 0 || (isRelated && !relation) ? [i] : [],

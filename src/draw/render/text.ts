@@ -11,7 +11,7 @@ import {
   type OutlineLine,
   outlineLines,
 } from '../model/outline.js';
-import { type Picture, type PictureCell, stagesOf, symbolOf } from '../model/picture.js';
+import { type Picture, type PictureCell, segmentsOf, symbolOf } from '../model/picture.js';
 import { edgesOf, nodeName, type Ring } from '../model/ring.js';
 import { Canvas } from './canvas.js';
 import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
@@ -39,8 +39,8 @@ export function text(picture: Picture, options: TextOptions = {}): string {
   const { width = 80, ascii = false } = options;
   const glyphs = ascii ? ASCII : UNICODE;
   const wrap = picture.isChain ? evenFlow : flow;
-  const rows = stagesOf(picture.cells)
-    .map((stage) => stage.map((cell) => cellBlock(cell, glyphs, width)))
+  const rows = segmentsOf(picture.cells)
+    .map((segment) => segment.map((cell) => cellBlock(cell, glyphs, width)))
     .flatMap((blocks) => wrap(blocks, width, GAP).map((row) => sideBySide(row).lines()));
   const notes = [
     ...(picture.caption === undefined ? [] : [picture.caption]),

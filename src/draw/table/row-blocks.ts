@@ -57,7 +57,7 @@ function wordsAbove(
 ): readonly Block[] {
   const { width, proseFont: font, spacing } = grid;
   const sentences = [...paragraph(explanation, grid), ...list.flatMap((it) => listItem(it, grid))];
-  const look = role === 'stage' ? 'label' : 'heading';
+  const look = role === 'segment' ? 'label' : 'heading';
   const room = width - proseWidth(cost?.solution ?? '', font) - font;
   const [heading] =
     cost && room > 0.4 * width ? paragraph(label, { ...grid, width: room }, look) : [];

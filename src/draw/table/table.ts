@@ -59,11 +59,11 @@ export interface TableWords {
 
 export interface TableRow {
   /**
-   * A `stage` continues the chain in the row above, and a `step` stands on its own. An `aside` is a
+   * A `segment` continues the chain in the row above, and a `step` stands on its own. An `aside` is a
    * step whose words go next to its cells. A `close-up` has one or two cells, and its remark is
    * their caption.
    */
-  readonly role: 'stage' | 'step' | 'aside' | 'close-up';
+  readonly role: 'segment' | 'step' | 'aside' | 'close-up';
   readonly label?: TableWords | undefined;
   /** How many failures the row uses, also inside its ≈. */
   readonly cost?: TableWords | undefined;

@@ -38,13 +38,13 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
     }
     const parts = partsOf(row, capacity);
     const column = row.column + row.cells.length <= capacity ? row.column : 0;
-    const isStage = row.role === 'stage';
+    const isSegment = row.role === 'segment';
     const lines = parts.map((part, k): TableLine => {
-      const isContinued = k > 0 ? row.cells.some((it) => it.relation) : isStage && i > 0;
+      const isContinued = k > 0 ? row.cells.some((it) => it.relation) : isSegment && i > 0;
       const isRepeated = isContinued && !row.isWordless;
       const cells = isRepeated ? part.with(0, { ...part[0]!, outcome: REPEATED }) : part;
       const headings = headingsOf(cells, column);
-      const isCovered = isStage && parts.length === 1 && areCovered(headings, above);
+      const isCovered = isSegment && parts.length === 1 && areCovered(headings, above);
       if (!isCovered) above = headings;
       return {
         role: row.role,

@@ -80,7 +80,7 @@ function diagramLines(
     level.links === 0n ? 1 : 2,
   );
   const rows = [
-    tableRow({ role: level.isLink ? 'close-up' : 'stage', steps }, comparison.model, { names }),
+    tableRow({ role: level.isLink ? 'close-up' : 'segment', steps }, comparison.model, { names }),
   ];
   const grid = textGrid(rows, UNICODE, width);
   const lines = wrapRows(rows, 2)[0]!.lines.flatMap((it) => lineText(it, grid));

@@ -15,11 +15,11 @@ import {
 import { brokenLink, invalidLinkText } from '../chain-links.js';
 import { hides } from '../hidden-parts.js';
 import { nameDefinitions } from '../step-titles.js';
+import { chainRows } from './chain-rows.js';
 import { chainScenes } from './chain-scenes.js';
 import { type ChainStep, chainSteps } from './chain-steps.js';
 import { excerptTable } from './excerpt-table.js';
 import type { TableOptions } from './planned-row.js';
-import { stageRows } from './stage-rows.js';
 
 /**
  * Builds the table of any chain, right or wrong, or of a list of executions. It yields the number
@@ -28,7 +28,7 @@ import { stageRows } from './stage-rows.js';
 export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
   const decided = shownDecisions(excerpt, options);
   const steps = yield* chainSteps(excerpt, decided, options);
-  const { rows, rowsWithin } = yield* stageRows(excerpt, steps, options);
+  const { rows, rowsWithin } = yield* chainRows(excerpt, steps, options);
 
   const { reasoning, conclusion } = decided;
   const title = titleOf(excerpt, steps, decided);
@@ -53,7 +53,7 @@ export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<Chain
 function slidesTable(
   excerpt: Excerpt,
   steps: readonly ChainStep[],
-  stages: readonly TableRow[],
+  segments: readonly TableRow[],
   decided: ChainDecisions,
   options: TableOptions,
 ): ChainTable {
@@ -70,7 +70,7 @@ function slidesTable(
     ...(opening ? nameDefinitions(excerpt, steps, names) : []),
   ]);
   const title = titleOf(excerpt, steps, decided);
-  const recap = closing && model.rounds === 1 ? stages.map(recapRow) : undefined;
+  const recap = closing && model.rounds === 1 ? segments.map(recapRow) : undefined;
   return { ...excerptTable(excerpt, { title, steps, lead, rows }, options), recap };
 }
 

@@ -47,7 +47,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
     const isEnd = i === 0 || i === chain.length - 1;
     return { ...step, outcome: isEnd ? step.outcome : undefined };
   });
-  const planned: PlannedRow = { role: 'stage', steps, columns: columnsOf(excerpt) };
+  const planned: PlannedRow = { role: 'segment', steps, columns: columnsOf(excerpt) };
   const unmarked = { ...asked, marks: false };
   const row = tableRow(planned, excerpt.model, unmarked);
   const cells = row.cells.map(

@@ -31,7 +31,7 @@ export function stepCells(
     marks: 'changes' as const,
   }));
   const senders = chain.flatMap((it, i) => (blank.includes(i) ? [] : failingIn(it.execution)));
-  const { cells } = tableRow({ role: 'stage', steps, senders }, model, {
+  const { cells } = tableRow({ role: 'segment', steps, senders }, model, {
     ...options,
     marks: links === 'judged',
     // Students need the values' full names, which a legend would let the cells shorten.

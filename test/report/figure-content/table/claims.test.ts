@@ -504,7 +504,7 @@ slowLaw(
       fc.tuple(fc.constant(it), anExecution(it.model), fc.nat(it.steps.length - 1)),
     ),
     fc.nat(),
-    fc.constantFrom<PlannedRow['role']>('stage', 'step', 'close-up'),
+    fc.constantFrom<PlannedRow['role']>('segment', 'step', 'close-up'),
   ],
   { numRuns: draws(1000) },
 )(

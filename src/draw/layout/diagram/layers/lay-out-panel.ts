@@ -1,20 +1,13 @@
-import type { Arrow, Mark, Row } from '../../../model/diagram.js';
-import type { Spot } from '../../../model/grid.js';
+import type { Arrow } from '../../../model/diagram.js';
 import type { Block, Item } from '../../figure.js';
 import { group } from '../../items.js';
-import { isCrowded, shownEmphasis, showsChange } from '../drawn-part.js';
+import { isCrowded, showsChange } from '../drawn-part.js';
 import type { Geometry } from '../geometry.js';
 import { arrowLabels } from './arrow-labels.js';
 import { band, frame, headingAndBoundary } from './background.js';
-import { isNamedBelow, markSymbol } from './marks.js';
-import {
-  barsPerColumn,
-  endsAtBar,
-  lossBar,
-  message,
-  messageInCrowd,
-  sentPerColumn,
-} from './messages.js';
+import { barKey, crashesKey, lineKey, markKey, messageKey, nameKey } from './cache-keys.js';
+import { markSymbol } from './marks.js';
+import { barsPerColumn, lossBar, message, messageInCrowd, sentPerColumn } from './messages.js';
 import { nameAndInput, processLine } from './processes.js';
 import { recoveryLine, rollbackArrows } from './rollback-marks.js';
 import { valueHeadings } from './value-headings.js';
@@ -31,12 +24,14 @@ export function layOutPanel(geometry: Geometry, sharedCache?: ItemCache): Block 
 
   // Draws the parts, or reuses an equal layer from the cache.
   const layer = <Part>(
-    name: string,
+    keyPrefix: string,
     parts: readonly Part[],
     draw: (geometry: Geometry, part: Part, index: number) => readonly Item[],
     keyOf: (geometry: Geometry, part: Part) => string,
   ): Item => {
-    const key = cache ? `${geometryKey} ${name} ${parts.map((it) => keyOf(geometry, it))}` : '';
+    const key = cache
+      ? `${geometryKey} ${keyPrefix} ${parts.map((it) => keyOf(geometry, it))}`
+      : '';
     const items = cache?.get(key) ?? parts.map((part, i) => group(draw(geometry, part, i)));
     cache?.set(key, items);
     return group(items);
@@ -66,44 +61,4 @@ export function layOutPanel(geometry: Geometry, sharedCache?: ItemCache): Block 
     layer('names', rows, nameAndInput, nameKey),
   ];
   return { width, height, items };
-}
-
-/*
- * The keys of the cache. Each must cover everything that its layer reads. It may leave out other
- * fields, so that more layers are equal.
- */
-
-function messageKey(geometry: Geometry, arrow: Arrow): string {
-  const { from, to, fate, tampered, control, cut, reach, tells } = arrow;
-  // The place of a bar depends on the other arrows.
-  const barX = endsAtBar(arrow) ? geometry.lossBar(to).x : undefined;
-  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${barX}`;
-  return `${course} ${fate} ${tampered} ${control} ${tells} ${shownEmphasis(arrow)}`;
-}
-
-function barKey(geometry: Geometry, arrow: Arrow): string {
-  const { x, radius } = geometry.lossBar(arrow.to);
-  return `${spotKey(arrow.to)} ${x} ${radius} ${shownEmphasis(arrow)}`;
-}
-
-function spotKey({ row, side, column }: Spot): string {
-  return `${row}${side}${column}`;
-}
-
-/** Covers the places of the crashes, which depend on the arrows around them. */
-function crashesKey(geometry: Geometry): string {
-  const crashes = geometry.diagram.marks.filter(({ kind }) => kind === 'crash');
-  return crashes.map(({ at }) => `${geometry.crash(at).x} ${geometry.isCrashInTheWay(at)}`).join();
-}
-
-function markKey(geometry: Geometry, mark: Mark): string {
-  return `${JSON.stringify(mark)} ${isNamedBelow(geometry, mark)}`;
-}
-
-function lineKey(_: Geometry, row: Row): string {
-  return JSON.stringify({ ...row, value: undefined, changed: undefined });
-}
-
-function nameKey(_: Geometry, row: Row): string {
-  return JSON.stringify({ ...row, crash: undefined });
 }
