@@ -37,8 +37,8 @@ interface Baseline {
   readonly tally: () => Promise<Tally | undefined>;
 }
 
-/** The share of the common budget for one other size. It is smaller in a range, which has many. */
-const SHARES = { larger: 0.5, inRange: 0.25 } as const;
+/** The share of a budget that one size may use. It is smallest in a range, which has many sizes. */
+const SHARES = { whole: 1, larger: 0.5, inRange: 0.25 } as const;
 
 /** Decides whether an edit to a chain may be offered, be it a fix, a guess or a next line. */
 export class EditGate {
@@ -52,7 +52,7 @@ export class EditGate {
   constructor(readonly chain: EditedChain) {
     const { source, model } = chain;
     const larger = { ...model, n: Math.max(model.n + 1, model.f + 2) };
-    this.#own = this.#baseline(model, source.options, new FixBudget(), 1);
+    this.#own = this.#baseline(model, source.options, new FixBudget(), SHARES.whole);
     this.#larger = modelFault(larger)
       ? undefined
       : this.#baseline(larger, optionsFor(source.options, larger), this.#budget, SHARES.larger);
@@ -79,7 +79,7 @@ export class EditGate {
     const objection = objectionToText(lines, edits, input.reading);
     if (objection) return objection;
 
-    const tally = await tallyOf(text, source.options, new FixBudget(), 1);
+    const tally = await tallyOf(text, source.options, new FixBudget(), SHARES.whole);
     if (await this.#isVacuous(edited, tally)) return { kind: 'vacuous' };
 
     const sizes = [this.#own, ...(tally?.hasVariables && this.#larger ? [this.#larger] : [])];
@@ -115,7 +115,7 @@ export class EditGate {
     const before = await size.tally();
     if (before === undefined) return false;
 
-    const after = known ?? (await this.#tally(edited, size.options, new FixBudget(), 1));
+    const after = known ?? (await this.#tally(edited, size.options, new FixBudget(), SHARES.whole));
     if (after && !losesAnything(before, after, edited)) return false;
     return (await this.#check(edited, { ...size.options, gaps: 'reject' })).status !== 'proof';
   }
