@@ -59,9 +59,9 @@ export interface TableWords {
 
 export interface TableRow {
   /**
-   * A `segment` continues the chain in the row above, and a `step` stands on its own. An `aside` is a
-   * step whose words go next to its cells. A `close-up` has one or two cells, and its remark is
-   * their caption.
+   * A `segment` continues the chain in the row above, and a `step` is independent of it. An `aside`
+   * is a step whose words go next to its cells. A `close-up` has one or two cells, and its remark
+   * is their caption.
    */
   readonly role: 'segment' | 'step' | 'aside' | 'close-up';
   readonly label?: TableWords | undefined;
