@@ -1,3 +1,4 @@
+import type { SkippedFile } from '../report/skipped-files.js';
 import type { Notice, Warning } from '../report/warning.js';
 import type { Diagnostic } from '../support/input/diagnostic.js';
 import type { ScenarioGroup } from './groups.js';
@@ -9,6 +10,8 @@ export interface ScenarioSearch {
   readonly broken: readonly BrokenScenario[];
   /** The files and comments that look as if they were checked, but are not. */
   readonly unchecked: readonly Notice[];
+  /** The documents, backups and broken links that may hide a proof. They never fail. */
+  readonly skipped: readonly SkippedFile[];
   readonly warnings: readonly Warning[];
 }
 

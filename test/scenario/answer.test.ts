@@ -26,6 +26,7 @@ function answerFor(
     found: replayed.map(() => found),
     broken,
     unchecked: [],
+    skipped: [],
     warnings,
   };
   return scenariosAnswer({ search, replayed, overlooked: [] }, { timeout: 1, ...options });

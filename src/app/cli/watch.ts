@@ -1,4 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { WatchedFiles } from '../../commands/framework/host/context.js';
 import type { CommandHost } from '../../commands/framework/host/host.js';
 import { visible } from '../../support/text/escape.js';
@@ -17,14 +18,14 @@ const SETTLING_TIME_MS = 50;
 const CHANGED = new Error('a watched file has changed');
 
 /**
- * Reruns a command line whenever a file changes that its latest run read or looked for. A change
- * cancels any work in progress.
+ * Reruns a command line whenever a file changes that its latest run needed, or it would select
+ * other files. A change cancels any work in progress.
  */
 export async function watch(
   io: Io,
   argv: readonly string[],
   hostFor: (io: Io) => Promise<CommandHost>,
-  { title, paths }: WatchedFiles,
+  { title, paths, selection }: WatchedFiles,
 ): Promise<never> {
   const stop = AbortSignal.any([io.signal, io.closed]);
   const withoutWatch = argv.filter((word) => word !== '--watch');
@@ -38,6 +39,9 @@ export async function watch(
     for (const path of paths) {
       inputs.add({ kind: 'read', path });
     }
+    const selected = await selection?.();
+    const hasChanged = async (): Promise<boolean> =>
+      inputs.haveChanged() || !isDeepStrictEqual(await selection?.(), selected);
 
     const outdated = new AbortController();
     const signal = AbortSignal.any([stop, outdated.signal]);
@@ -45,12 +49,13 @@ export async function watch(
     const answered = respond(withoutWatch, {
       ...host,
       files: observedFiles(host.files, (access) => inputs.add(access)),
+      unwatchedFiles: host.files,
       onFileAccess: (access) => inputs.addReported(access),
     }).then(
       () => stderr.write(`\nWatching ${visible(title)}. Press Ctrl-C to stop.\n`),
       (error: unknown) => outdated.abort(error),
     );
-    while (!signal.aborted && !inputs.haveChanged()) {
+    while (!signal.aborted && !(await hasChanged())) {
       await setTimeout(POLL_INTERVAL_MS);
     }
 

@@ -14,7 +14,7 @@ import {
 } from './inputs/input-errors.js';
 import { listInputs, type ProofInputs } from './inputs/list-inputs.js';
 import { CHECK_INPUTS } from './inputs/policy.js';
-import { uncheckedAmong, withUnchecked } from './inputs/unchecked-files.js';
+import { withUnchecked } from './inputs/unchecked-files.js';
 import { type CheckOptions, type CheckRequest, requestOf } from './request.js';
 import type { Requirement } from './requirement.js';
 
@@ -46,18 +46,18 @@ export async function checkInputs(
   const answers = attempts.filter((attempt): attempt is CheckedProofs => !isInputError(attempt));
   const allErrors = [...inputs.errors, ...attempts.filter(isInputError)];
   const errors = distinctErrors(allErrors, { hasVerdicts: answers.length > 0 });
-  const unchecked = await uncheckedAmong(context, inputs);
+  const { skipped } = inputs;
 
   const [firstError] = errors;
-  if (firstError && answers.length + errors.length + unchecked.length === 1) {
+  if (firstError && answers.length + errors.length + skipped.length === 1) {
     throw firstError.error;
   }
   const combined = combinedAnswer(context, answers, inputs, request);
-  return withUnchecked(context, withAdvice(withErrors(combined, errors), inputs), unchecked);
+  return withUnchecked(context, withAdvice(withErrors(combined, errors), inputs), skipped);
 }
 
 /** Adds the advice after the verdicts, because a folder's verdicts would push it off the screen. */
-function withAdvice(answer: CheckedProofs, { advice = [] }: ProofInputs): CheckedProofs {
+function withAdvice(answer: CheckedProofs, { advice }: ProofInputs): CheckedProofs {
   if (advice.length === 0) {
     return answer;
   }

@@ -1,3 +1,4 @@
+import { proofsToWatch } from '../check/inputs/folder-proofs.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { assertNotInScenario, needsShell } from '../framework/host/host.js';
@@ -29,5 +30,6 @@ export async function watchProofs(context: Context, operands: readonly string[])
     throw usageError('--watch needs an existing file', hint);
   }
 
-  return watch({ title: existing.join(', '), paths: existing });
+  const selection = (): Promise<readonly string[]> => proofsToWatch(files, operands);
+  return watch({ title: existing.join(', '), paths: existing, selection });
 }

@@ -6,16 +6,24 @@ import { groupBy } from '../../support/collections/groups.js';
 import { fixLines } from '../../support/input/fix.js';
 import { escapeXml } from '../../support/text/escape.js';
 
-/** The findings as a JUnit test suite, with one test case each. A notice is a skipped test. */
-export function junit({ command, findings, warnings = [], notices = [], remark }: Report): string {
+/**
+ * The findings as a JUnit test suite, with one test case each. A notice is a skipped test, and so
+ * is a skipped file that contains a proof, because GitLab does not show a suite's output.
+ */
+export function junit(report: Report): string {
+  const { command, findings, warnings = [], notices = [], skippedProofs = [], remark } = report;
   const failures = findings.filter((it) => 'diagnostic' in it).length;
+  const skipped = notices.length + skippedProofs.length;
   const tests = [
     ...findings,
     ...notices.map((notice) => ({ source: notice.source, diagnostic: notice })),
+    ...skippedProofs.map(({ source, message }) => ({ source, conclusion: message })),
   ];
-  const skipped = notices.length > 0 ? ` skipped="${notices.length}"` : '';
-  const counts = `tests="${tests.length}" failures="${failures}" errors="0"${skipped}`;
+  const counts = `tests="${tests.length}" failures="${failures}" errors="0"`;
+  // Jenkins' schema allows `skipped` on a suite, but not on the root.
+  const suiteCounts = skipped > 0 ? `${counts} skipped="${skipped}"` : counts;
   const names = testNames(tests);
+
   // Most viewers show only the output of a test case, so a warning goes there if it has one.
   const passed = new Set(findings.filter((it) => 'conclusion' in it).map((it) => it.source));
   const bySource = groupBy(warnings, (it) => (passed.has(it.source) ? it.source : undefined));
@@ -23,12 +31,13 @@ export function junit({ command, findings, warnings = [], notices = [], remark }
   const remarks = remark === undefined ? [] : [remark];
   const results = [
     ...findings.map((finding) => resultOf(finding, bySource.get(finding.source))),
-    ...notices.map(skippedResult),
+    ...notices.map(noticeResult),
+    ...skippedProofs.map(({ source, message }) => skippedResult(message, `${source}: ${message}`)),
   ];
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="sameview" ${counts}>`,
-    `  <testsuite name="${command}" ${counts}>`,
+    `  <testsuite name="${command}" ${suiteCounts}>`,
     ...results.flatMap((result, i) => testCase(command, names[i]!, result)),
     ...(remarks.length + others.length > 0 ? [`    ${outputOf(remarks, others)}`] : []),
     '  </testsuite>',
@@ -74,10 +83,13 @@ function outputOf(lines: readonly string[], warnings: readonly Warning[]): strin
   return `<system-out>${all.map(escapeXml).join('\n')}</system-out>`;
 }
 
-function skippedResult(notice: Notice): string {
-  const lines = renderDiagnostic(notice, notice.source, PLAIN).split('\n');
-  const body = lines.map(escapeXml).join('\n');
-  return `<skipped message="${escapeXml(notice.message)}">${body}</skipped>`;
+function noticeResult(notice: Notice): string {
+  return skippedResult(notice.message, renderDiagnostic(notice, notice.source, PLAIN));
+}
+
+function skippedResult(message: string, details: string): string {
+  const body = details.split('\n').map(escapeXml).join('\n');
+  return `<skipped message="${escapeXml(message)}">${body}</skipped>`;
 }
 
 function resultOf(finding: Finding, warnings: readonly Warning[] = []): string {

@@ -4,7 +4,7 @@ import { optionNamed } from '../../support/input/command-aliases.js';
 import { attemptEach, errorVerdict, isInputError } from '../check/inputs/input-errors.js';
 import { listInputs } from '../check/inputs/list-inputs.js';
 import { VERIFY_INPUTS } from '../check/inputs/policy.js';
-import { uncheckedAmong, withUnchecked } from '../check/inputs/unchecked-files.js';
+import { withUnchecked } from '../check/inputs/unchecked-files.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
 import { commandLine } from '../framework/command-line.js';
 import type { Context } from '../framework/host/context.js';
@@ -41,7 +41,7 @@ export async function verifyProofs(
     isInputError(attempt) ? errorVerdict(attempt) : attempt,
   );
   const answer = { ...verifyAnswer(proofs, inputs.errors.map(errorVerdict), inputs), omission };
-  return withUnchecked(context, answer, await uncheckedAmong(context, inputs));
+  return withUnchecked(context, answer, inputs.skipped);
 }
 
 /** The hint repeats the user's options, since they state the question. */

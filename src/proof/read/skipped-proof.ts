@@ -1,36 +1,65 @@
 import { parseClause } from '../../model/notation/clause.js';
 import { isExecution } from '../../model/notation/parse.js';
 import { PatternFault } from '../../model/notation/parse-pattern.js';
+import { indexOfJsonProof } from '../../support/input/declaration.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import { FORMATS } from '../../support/input/format.js';
 import { normalizeModelLine, readModelLine } from '../../support/input/header.js';
 import { textLine } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
+import { WINDOW_LINE } from '../../support/input/recognize.js';
 import { plainNotation } from './markup.js';
 import { modelGrammar } from './model-line.js';
 import { ONLY_ELLIPSIS } from './parse-line.js';
 import { type LineTerm, termsOf } from './terms.js';
 
 /**
- * Finds a second proof among the lines that lenient reading has skipped as prose. A line counts
- * only if all of it is a model line or a chain, so a sentence that mentions α^0 ~ α^n does not.
+ * Finds a second proof, in any format, among the lines that lenient reading has skipped as prose.
+ * A sentence that only mentions α^0 ~ α^n, or the name of a format, does not count.
  */
 export function skippedProofAt({ skippedLines }: Reading): Position | undefined {
+  const hasJsonBody = [...skippedLines.values()].some((text) => JSON_BODY.test(text));
   for (const [line, typed] of skippedLines) {
-    const text = plainNotation(typed);
-    const nextText = plainNotation(skippedLines.get(line + 1) ?? '');
-
-    // A single execution could be a course number, but two in a row are a chain without signs.
-    const startsList = isExecution(text.trim()) && isExecution(nextText.trim());
-    if (startsList || isModelLine(typed) || isModelLine(text) || isChainLine(text)) {
+    const nextLine = skippedLines.get(line + 1) ?? '';
+    if (startsTextProof(typed, nextLine) || (hasJsonBody && declaresJsonProof(typed, nextLine))) {
       return { line, column: typed.search(/\S/) + 1 };
     }
   }
   return undefined;
 }
 
+/** Every proof in JSON has one of these fields. */
+const JSON_BODY = /["“](?:model|theorem)["”]\s*:/;
+
+function declaresJsonProof(line: string, nextLine: string): boolean {
+  const index = indexOfJsonProof(`${line} ${nextLine}`);
+  return index >= 0 && index < line.length;
+}
+
+/** Whether all of a line is a model line, a chain, or a step of a proof in another text format. */
+function startsTextProof(typed: string, nextLine: string): boolean {
+  const text = plainNotation(typed);
+  // A single execution could be a course number, but two in a row are a chain without signs.
+  const startsList = isExecution(text.trim()) && isExecution(plainNotation(nextLine).trim());
+  const startsTheorem = THEOREM_HEADING.test(typed) && LEMMA_STEP.test(nextLine);
+  return (
+    startsList ||
+    startsTheorem ||
+    WINDOW_LINE.test(typed) ||
+    isModelLine(typed) ||
+    isModelLine(text) ||
+    isChainLine(text)
+  );
+}
+
+const THEOREM_HEADING = /^\s*theorem:\s*$/;
+const LEMMA_STEP = /^\s+for each\b.*:\s*$/;
+
+/** The only key that the model of simplices adds to that of a chain. */
+const AGREEMENT = /\sagreement=\d+/;
+
 function isModelLine(text: string): boolean {
-  const line = textLine(normalizeModelLine(text), 1);
+  const line = textLine(normalizeModelLine(text.replace(AGREEMENT, '')), 1);
   const grammar = modelGrammar(FORMATS.chain.latest, {});
   return line !== undefined && readModelLine(line, grammar).kind === 'model';
 }

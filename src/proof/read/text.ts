@@ -60,6 +60,7 @@ export interface ChainBody<Result> {
 export class ChainGrammar<Result, Body extends ChainBody<Result>> implements TextGrammar<Result> {
   readonly format = 'chain';
   readonly hasPercentComments = true;
+  readonly isProse = isProseAroundChain;
   /** Both are set once the model is known. */
   body: Body | undefined;
   fastPath: FastPath<Result> | undefined;
@@ -130,15 +131,6 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
     return new WrappedLines(this.reading, (line) => this.line(line));
   }
 
-  /** Whether a line is neither notation nor, as far as one can tell, a mistyped step. */
-  isProse({ text }: TextLine): boolean {
-    const plain = plainNotation(text);
-    const [first] = termsOf(plain);
-    if (first?.sign === 'for') return parseClause(first.text, 0) instanceof PatternFault;
-    if (!first || first.sign || first.text === '…' || isExecution(first.text)) return false;
-    return !/[~≈@]/.test(plain) || /(?<![\p{L}\\])(?!alpha|beta)\p{L}{2,} /u.test(first.text);
-  }
-
   comment(text: string): void {
     this.body?.comment?.(text);
   }
@@ -176,6 +168,15 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   end(end: Position): Result | Invalid {
     return this.#bodyAt(end.line).end(end);
   }
+}
+
+/** Whether a line is neither notation nor, as far as one can tell, a mistyped step. */
+export function isProseAroundChain({ text }: TextLine): boolean {
+  const plain = plainNotation(text);
+  const [first] = termsOf(plain);
+  if (first?.sign === 'for') return parseClause(first.text, 0) instanceof PatternFault;
+  if (!first || first.sign || first.text === '…' || isExecution(first.text)) return false;
+  return !/[~≈@]/.test(plain) || /(?<![\p{L}\\])(?!alpha|beta)\p{L}{2,} /u.test(first.text);
 }
 
 function isSyntaxError(line: Iterable<ParsedTerm> | Unreadable): boolean {

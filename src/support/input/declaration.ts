@@ -3,7 +3,7 @@ import { readableText } from './bytes.js';
 import { FENCE_NOTE } from './code-fence.js';
 import type { Position } from './diagnostic.js';
 import { decode } from './encoding.js';
-import { formatNamed } from './format.js';
+import { declaresProof, formatNamed } from './format.js';
 import { FormatField } from './format-field.js';
 import { type Chunks, type Input, openWithoutFormat } from './input.js';
 import { LineSplitter } from './lines.js';
@@ -115,4 +115,17 @@ function declarationOnLine(
     return undefined;
   }
   return { name, at: { line: number, column: marker.length + 1 }, isDeclared: true, isQuoted };
+}
+
+const FORMAT_FIELD = /["“]format["”]\s*:\s*["“](sameview\\?\/[a-z]+)["”]/g;
+
+/** Returns the offset of the field `format` of a JSON proof within other text, or −1. */
+export function indexOfJsonProof(text: string): number {
+  for (const { 1: value = '', index } of text.matchAll(FORMAT_FIELD)) {
+    const name = formatNamed(value.replace('\\', ''));
+    if (name && declaresProof({ name, isDeclared: true })) {
+      return index;
+    }
+  }
+  return -1;
 }

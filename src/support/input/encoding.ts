@@ -106,6 +106,14 @@ export function utf16Of([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | und
   return (a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d) ? 'utf-16be' : undefined;
 }
 
+/** Whether bytes start with the byte-order mark of UTF-32, or with four ASCII characters in it. */
+export function isUtf32(bytes: Uint8Array): boolean {
+  return UTF32_START.test(String.fromCharCode(...bytes.subarray(0, 16)));
+}
+
+const UTF32_START =
+  /^(?:\xff\xfe\0\0|\0\0\xfe\xff|(?:[\t\n\r -~]\0\0\0){4}|(?:\0\0\0[\t\n\r -~]){4})/;
+
 /** Decodes Windows-1252. Returns undefined if the result looks like binary data. */
 function decodeWindows1252(bytes: Uint8Array): string | undefined {
   const text = windows1252Text(bytes);

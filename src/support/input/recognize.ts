@@ -139,6 +139,9 @@ function belowTitle(lines: readonly string[]): Recognized | undefined {
     : undefined;
 }
 
+/** A Byzantine impossibility proof has lines that start like `p0=1 hears`. @internal */
+export const WINDOW_LINE = /^[ \t]*p\d+=\d[a-z]? hears /m;
+
 /** Matches a vector clock in a log. */
 const CLOCK = /\{\\?"[^"\n]*" ?: ?\d+[,}]/;
 
@@ -153,8 +156,7 @@ function recognizeText(text: string, isStrict: boolean): Recognized | undefined 
   if (name !== undefined) return declared(name, at);
   // A run lists each process's events, as in `p0: [] a!`.
   if (/^\s*p\d+\s*:/.test(line)) return { name: 'run', at, isDeclared: false };
-  // A Byzantine impossibility proof has lines that start like `p0=1 hears`.
-  if (!text.includes('sameview/') && /^[ \t]*p\d+=\d[a-z]? hears /m.test(text))
+  if (!text.includes('sameview/') && WINDOW_LINE.test(text))
     return { name: 'windows', at, isDeclared: false };
   // Tracing spans among other output, or a JSON array of objects.
   if (!text.includes('sameview/') && (SPANS.test(text) || /^\s*\[[\s[]*\{\s*"/.test(text)))

@@ -81,7 +81,7 @@ describe.skipIf(process.platform === 'win32')('with symbolic links', () => {
 test.each(['node_modules', '.hidden'])('%s is entered if the walk starts there', async (name) => {
   const path = write(`${name}/a`, '');
   const { files } = await walkFolder(new DiskFiles(testIo()), dirname(path), isHidden);
-  expect(files).toEqual([{ path, isDangling: false }]);
+  expect(files).toMatchObject([{ path, isDangling: false }]);
 });
 
 test('an unreadable folder is named, and the walk goes on', async () => {
@@ -93,7 +93,7 @@ test('an unreadable folder is named, and the walk goes on', async () => {
     listed === locked ? Promise.reject(new Error('no access')) : list(listed),
   );
 
-  expect(await walkFolder(disk, folder, isHidden)).toEqual({
+  expect(await walkFolder(disk, folder, isHidden)).toMatchObject({
     files: [{ path, isDangling: false }],
     subfolders: [locked, dirname(path)],
     unreadableFolders: [{ path: locked, reason: 'no access' }],

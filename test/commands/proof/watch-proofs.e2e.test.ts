@@ -1,5 +1,6 @@
-import { readFileSync, renameSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { run } from '../../../src/app/cli/run.js';
 import { Interrupted } from '../../../src/commands/framework/host/context.js';
@@ -41,6 +42,24 @@ test('check --watch notices a new proof in a folder', async () => {
 
   write('more/b.chain', WRONG);
   await expect.poll(() => output.stdout).toContain('b.chain');
+});
+
+test('check --watch ignores the other files in a folder, but notices a removed proof', async () => {
+  write('a.chain', VALID);
+  const removed = write('b.chain', VALID);
+  write('log.txt', 'earlier');
+  write('data.json', {});
+  const output = await watching('check', folder);
+
+  write('log.txt', 'earlier, and more');
+  write('data.json', { size: 3 });
+  write('more/notes.md', 'new');
+  // No event says that nothing has happened, so this waits for a few polls.
+  await setTimeout(700);
+  expect(output.stderr).not.toContain('running again');
+
+  rmSync(removed);
+  await expect.poll(() => output.stderr).toContain('running again');
 });
 
 test('draw --watch writes its figure again', async () => {

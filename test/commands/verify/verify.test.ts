@@ -104,6 +104,12 @@ test.each([
   ['000 ~', true],
   ['000\n111', true],
   ['A_k ~ B_k for k < n', true],
+  ['In JSON: {"format": "sameview/chain", "version": 1, "model": {}}', true],
+  ['p0=1 hears p1=1 p2=0', true],
+  ['theorem:\n  for each other p, lowest first:', true],
+  ['theorem:\n  no algorithm is faster', false],
+  ['JSON files have "format": "sameview/chain"', false],
+  ['In JSON: {"format": "sameview/run", "version": 1, "model": {}}', false],
   ['I show α^0 ~ α^n', false],
   ['Homework 3, with n=3 f=1', false],
   ['f=1 homework', false],
@@ -114,7 +120,7 @@ test.each([
   const checked = await report('check -', stdin);
   const notes = JSON.stringify(checked.notes ?? []);
   expect([checked.exit, checked.warnings, checked.verified]).toEqual([0, undefined, !isProof]);
-  expect(notes.includes('another chain')).toBe(isProof);
+  expect(notes.includes('another proof')).toBe(isProof);
 
   const { exit, files } = await report('verify -', stdin);
   expect(exit).toBe(isProof ? 1 : 0);

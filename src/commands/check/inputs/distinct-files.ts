@@ -1,61 +1,48 @@
-import { basename, dirname, join, resolve } from 'node:path';
-import { exists, type Files } from '../../framework/host/files.js';
-import type { Listing } from './listing.js';
-import type { UncheckedFile } from './unchecked-files.js';
+import { basename, dirname, join } from 'node:path';
+import type { SkippedFile } from '../../../report/skipped-files.js';
+import { exists, type Files, realPathIn } from '../../framework/host/files.js';
+import type { ListedPath, Listing } from './listing.js';
 
-/** Merges the paths that lead to the same file, and sets the backups of checked files aside. */
-export async function withEachFileOnce(
-  files: Files,
-  listing: Listing,
-  operands: readonly string[],
-): Promise<Listing> {
-  const named = new Set(operands);
-  const checked = new Map<string, string>();
-  for (const path of listing.paths) {
-    const identity = await identityOf(files, path);
-    const earlier = checked.get(identity);
-    if (earlier === undefined || (named.has(path) && !named.has(earlier))) {
-      checked.set(identity, path);
-    }
-  }
-
-  const others = new Map<string, UncheckedFile>();
-  for (const other of listing.others) {
-    const identity = await identityOf(files, other.file);
-    if (!checked.has(identity) && !others.has(identity)) {
-      others.set(identity, other);
-    }
-  }
-
-  // A backup has a longer name than its original, whose own fate must be known first.
-  const candidates = [
-    ...[...checked].filter(([, path]) => !named.has(path)),
-    ...[...others].map(([identity, { file }]) => [identity, file] as const),
-  ].sort(([, a], [, b]) => basename(a).length - basename(b).length);
-  for (const [identity, file] of candidates) {
-    const original = originalOf(file);
-    const originalIdentity = original && (await identityOf(files, original));
-    if (originalIdentity && originalIdentity !== identity && checked.has(originalIdentity)) {
-      checked.delete(identity);
-      others.set(identity, { file, reason: 'backup' });
-    }
-  }
-  return { paths: [...checked.values()], others: [...others.values()], errors: listing.errors };
+/** Returns the listing of an operand that is no folder. It need not be a file either. */
+export async function listOperand(files: Files, path: string): Promise<Listing> {
+  return { proofs: [await listedPath(files, path)], skipped: [], folders: [], errors: [] };
 }
 
-/** Returns the same string for all paths to a file. Any other operand is only equal to itself. */
-async function identityOf(files: Files, path: string): Promise<string> {
+async function listedPath(files: Files, path: string): Promise<ListedPath> {
   if (path === '-' || !(await exists(files, path))) {
-    return path;
+    return { path, realPath: path, isLink: false };
   }
-  return (await files.realPath?.(path)) ?? resolve(files.directory, path);
+
+  const realPath = await realPathIn(files, path);
+  const realFolder = await realPathIn(files, dirname(path));
+  return { path, realPath, isLink: realPath !== join(realFolder, basename(path)) };
 }
 
-const BACKUP_NAME = /^(?:(.+)(?:~|\.bak|\.orig)|#(.+)#)$/;
+/** Merges the paths that lead to the same file. What one listing checks, no other one skips. */
+export function withEachFileOnce(
+  listings: readonly Listing[],
+  operands: readonly string[],
+): { readonly paths: readonly string[]; readonly skipped: readonly SkippedFile[] } {
+  const named = new Set(operands);
+  // A file's own path is better than a link to it, because GitHub cannot annotate a link.
+  const preference = ({ path, isLink }: ListedPath): number =>
+    (named.has(path) ? 2 : 0) + (isLink ? 0 : 1);
 
-/** Returns the file of which a path would be an editor's or a merge tool's backup. */
-function originalOf(path: string): string | undefined {
-  const [, suffixed, enclosed] = BACKUP_NAME.exec(basename(path)) ?? [];
-  const name = suffixed ?? enclosed;
-  return name && join(dirname(path), name);
+  const checked = new Map<string, ListedPath>();
+  for (const proof of listings.flatMap(({ proofs }) => proofs)) {
+    const earlier = checked.get(proof.realPath);
+    if (earlier === undefined || preference(proof) > preference(earlier)) {
+      checked.set(proof.realPath, proof);
+    }
+  }
+
+  const accountedFor = new Set([...checked.keys(), ...listings.flatMap(({ folders }) => folders)]);
+  const skipped: SkippedFile[] = [];
+  for (const { realPath, ...file } of listings.flatMap((listing) => listing.skipped)) {
+    if (!accountedFor.has(realPath)) {
+      accountedFor.add(realPath);
+      skipped.push(file);
+    }
+  }
+  return { paths: [...checked.values()].map(({ path }) => path), skipped };
 }

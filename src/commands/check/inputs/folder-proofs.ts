@@ -1,18 +1,21 @@
-import { extname } from 'node:path';
+import { basename } from 'node:path';
+import type { SkippedFile } from '../../../report/skipped-files.js';
 import { PROOF_FILE } from '../../../scenario/proof-comments.js';
-import { findDeclaration } from '../../../support/input/declaration.js';
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
-import { declaresProof } from '../../../support/input/format.js';
 import { visible } from '../../../support/text/escape.js';
 import { CommandError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
-import { type Files, isSystemError, unreadable } from '../../framework/host/files.js';
-import { performEach } from '../../framework/host/perform.js';
-import { isHidden, type WalkedFile, walkFolder } from '../../framework/input/walk.js';
-import type { Listing } from './listing.js';
+import { type Files, isFolder, unreadable } from '../../framework/host/files.js';
+import {
+  accountFor,
+  type FolderFile,
+  holdsProof,
+  mayBeProof,
+} from '../../framework/input/folder-account.js';
+import { type FolderContents, isHidden, walkFolder } from '../../framework/input/walk.js';
+import type { ListedSkip, Listing } from './listing.js';
 import type { InputPolicy } from './policy.js';
 import { scenarioAdvice } from './scenario-advice.js';
-import { PLAIN_TEXT_EXTENSIONS, type UncheckedFile } from './unchecked-files.js';
 
 /** Lists the proofs in and below a folder, and why each other file is not checked. */
 export async function listFolder(
@@ -20,78 +23,99 @@ export async function listFolder(
   folder: string,
   policy: InputPolicy,
 ): Promise<Listing> {
-  const { files, unreadableFolders } = await walkFolder(context.files, folder, isHidden);
-  const task = { doing: 'looked at', unit: 'files' };
-  const roles = await performEach(context, task, files, async (walked) => ({
-    file: walked.path,
-    reason: await whyNoProof(context.files, walked, policy),
-  }));
-  const paths = roles.flatMap(({ file, reason }) => (reason ? [] : [file]));
-  const others = roles.flatMap(({ file, reason }) => (reason ? [{ file, reason }] : []));
+  const contents = await walkFolder(context.files, folder, isHidden);
+  const files = await accountFor(context, contents.files, policy.isGate ? 'whole file' : 'start');
+  const proofs = files.filter((file) => isChecked(file, policy));
+  const skipped = [
+    ...files.flatMap((file) => (isChecked(file, policy) ? [] : listedSkip(file, policy))),
+    ...(policy.isGate ? foldersNotEntered(contents) : []),
+  ];
 
-  const errors = unreadableFolders.map(({ path, reason }) => ({
+  const errors = contents.unreadableFolders.map(({ path, reason }) => ({
     source: path,
     error: unreadable(path, reason),
   }));
   const advice = policy.suggestsScenarios
     ? await scenarioAdvice(context, folder, files)
     : undefined;
-  if (paths.length === 0 && errors.length === 0) {
-    errors.push({ source: folder, error: noProofError(folder, policy, advice) });
-  } else if (advice) {
-    return { paths, others, errors, advice: [visible(advice)] };
+
+  const listing = { proofs, skipped, folders: contents.realFolders, errors };
+  if (proofs.length === 0 && errors.length === 0) {
+    const error = noProofError(folder, policy, advice);
+    return { ...listing, errors: [{ source: folder, error }] };
   }
-  return { paths, others, errors };
+  return { ...listing, advice: advice && visible(advice) };
 }
 
-/** Windows adds `.txt` to a name without showing it. */
-const PROOF_NAME = /\.(?:chain|proof|simplices|windows)(?:\.txt)?$/i;
-
-/** Returns undefined for a proof. A dangling link may be one, and is then reported as missing. */
-async function whyNoProof(
+/**
+ * Returns the files that `check` takes from the folders among its operands, and the folders that
+ * it cannot read. It opens no file, so `--watch` can call it all the time.
+ */
+export async function proofsToWatch(
   files: Files,
-  { path, isDangling }: WalkedFile,
-  { findsProofsBy }: InputPolicy,
-): Promise<UncheckedFile['reason'] | undefined> {
-  if (findsProofsBy === 'extension') {
-    return PROOF_FILE.test(path) ? undefined : 'extension';
+  operands: readonly string[],
+): Promise<readonly string[]> {
+  const found: (readonly string[])[] = [];
+  for (const operand of operands) {
+    if (await isFolder(files, operand)) {
+      const contents = await walkFolder(files, operand, isHidden);
+      const proofs = contents.files.filter(hasCheckedExtension);
+      found.push([...proofs, ...contents.unreadableFolders].map(({ path }) => path));
+    }
   }
-  if (PROOF_NAME.test(path)) {
+  return found.flat();
+}
+
+/** A file that may be a proof but cannot be read is left to the checker, which reports that. */
+function isChecked(file: FolderFile, { isGate }: InputPolicy): boolean {
+  return isGate ? mayBeProof(file) && file.backupOf === undefined : hasCheckedExtension(file);
+}
+
+function hasCheckedExtension({ path }: { readonly path: string }): boolean {
+  return PROOF_FILE.test(path);
+}
+
+/** Returns the notice's entry for a file that is not checked, if the file deserves one. */
+function listedSkip(file: FolderFile, policy: InputPolicy): readonly ListedSkip[] {
+  const { path, realPath, kind } = file;
+  const isSettingsFile = isHidden(basename(path)) && (kind === 'text' || !policy.isGate);
+  const reason = isSettingsFile ? undefined : reasonToSkip(file, policy);
+  return reason ? [{ file: path, realPath, reason, holdsProof: holdsProof(file) }] : [];
+}
+
+function reasonToSkip(
+  { kind, backupOf }: FolderFile,
+  { isGate }: InputPolicy,
+): SkippedFile['reason'] | undefined {
+  if (kind === 'binary' || (kind === 'broken-link' && !isGate)) {
     return undefined;
   }
-  if (isDangling) {
-    return 'unreadable';
+  if (backupOf !== undefined) {
+    return 'backup';
   }
+  // Only `check` skips a proof that is no backup.
+  if (!isGate || kind === 'proof') {
+    return 'extension';
+  }
+  return kind === 'text' ? 'no-header' : kind;
+}
 
-  // In plain text, whatever is above the header is a title. Elsewhere, it is a document.
-  const isPlainText = PLAIN_TEXT_EXTENSIONS.includes(extname(path).toLowerCase());
-  const mayHaveTitle = isPlainText || extname(path) === '';
-  try {
-    const declaration = await findDeclaration(files.read(path, true));
-    if (!declaresProof(declaration)) {
-      return 'no-header';
-    }
-    return declaration?.isQuoted && !mayHaveTitle ? 'quotation' : undefined;
-  } catch (error) {
-    if (!isSystemError(error)) {
-      throw error;
-    }
-    // A text that cannot be read may be a proof, so it is left to the checker, which reports it.
-    return mayHaveTitle ? undefined : 'unreadable';
-  }
+function foldersNotEntered({ skippedFolders }: FolderContents): readonly ListedSkip[] {
+  return skippedFolders
+    .filter(({ path }) => basename(path) !== '.git')
+    .map(({ path, realPath }) => ({ file: path, realPath, reason: 'folder', holdsProof: false }));
 }
 
 function noProofError(
   folder: string,
-  { findsProofsBy }: InputPolicy,
+  { isGate }: InputPolicy,
   advice: string | undefined,
 ): CommandError {
-  const isByExtension = findsProofsBy === 'extension';
-  const message = isByExtension
-    ? `there is no .chain or .proof file in or below ${folder}`
-    : 'there is no proof in or below this folder';
-  const hint = isByExtension
-    ? 'to check a file with another extension, name that file'
-    : 'hidden folders and node_modules are skipped, unless you name them';
+  const message = isGate
+    ? 'there is no proof in or below this folder'
+    : `there is no .chain or .proof file in or below ${folder}`;
+  const hint = isGate
+    ? 'hidden folders and node_modules are skipped, unless you name them'
+    : 'to check a file with another extension, name that file';
   return new CommandError(diagnosticOf('file.unreadable', undefined, message, advice ?? hint));
 }

@@ -1,10 +1,20 @@
+import type { SkippedFile } from '../../../report/skipped-files.js';
 import type { Context } from '../../framework/host/context.js';
 import { isFolder } from '../../framework/host/files.js';
+import type { InputError } from './input-errors.js';
 import type { Listing } from './listing.js';
 import type { InputPolicy } from './policy.js';
 
 /** What the operands of `check` or `verify` stand for. */
-export interface ProofInputs extends Listing {
+export interface ProofInputs {
+  /** The operands, with each folder replaced by the proofs in it. */
+  readonly paths: readonly string[];
+  /** What else is in those folders, as far as the user must be told about it. */
+  readonly skipped: readonly SkippedFile[];
+  /** The errors that are known before any check, such as a folder without a proof. */
+  readonly errors: readonly InputError[];
+  /** What to run instead, if a folder with proofs has scenarios. */
+  readonly advice: readonly string[];
   /** Whether there is any operand. Without one, `check` generates its chain or reads a pipe. */
   readonly isGiven: boolean;
   /** Whether even a single verdict must name its file, as it must for one in a folder. */
@@ -20,32 +30,30 @@ export async function listInputs(
   operands: readonly string[],
   policy: InputPolicy,
 ): Promise<ProofInputs> {
+  const [first] = operands;
+  const isGiven = first !== undefined;
+  const namesFiles = operands.length > 1 || (isGiven && (await isFolder(context.files, first)));
+  if (!namesFiles) {
+    return { paths: operands, skipped: [], errors: [], advice: [], isGiven, namesFiles };
+  }
+
+  const { listOperand, withEachFileOnce } = await import('./distinct-files.js');
+  // A file that is only looked at, such as a log, must not make `--watch` run again.
+  const unwatched = { ...context, files: context.unwatchedFiles ?? context.files };
   const listings: Listing[] = [];
-  let namesFiles = operands.length > 1;
   for (const operand of operands) {
     if (await isFolder(context.files, operand)) {
       const { listFolder } = await import('./folder-proofs.js');
-      listings.push(await listFolder(context, operand, policy));
-      namesFiles = true;
+      listings.push(await listFolder(unwatched, operand, policy));
     } else {
-      listings.push({ paths: [operand], others: [], errors: [] });
+      listings.push(await listOperand(context.files, operand));
     }
   }
 
-  const listing = {
-    paths: listings.flatMap(({ paths }) => paths),
-    others: listings.flatMap(({ others }) => others),
-    errors: listings.flatMap(({ errors }) => errors),
-  };
-  const isGiven = operands.length > 0;
-  if (!namesFiles) {
-    return { ...listing, isGiven, namesFiles };
-  }
-  const { withEachFileOnce } = await import('./distinct-files.js');
-  const advice = [...new Set(listings.flatMap((listed) => listed.advice ?? []))];
   return {
-    ...(await withEachFileOnce(context.files, listing, operands)),
-    advice,
+    ...withEachFileOnce(listings, operands),
+    errors: listings.flatMap(({ errors }) => errors),
+    advice: [...new Set(listings.flatMap(({ advice }) => advice ?? []))],
     isGiven,
     namesFiles,
   };

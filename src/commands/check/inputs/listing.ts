@@ -1,14 +1,27 @@
+import type { SkippedFile } from '../../../report/skipped-files.js';
 import type { InputError } from './input-errors.js';
-import type { UncheckedFile } from './unchecked-files.js';
 
-/** What some operands stand for. */
+/** What a file or a folder on the command line stands for. */
 export interface Listing {
-  /** The operands, with each folder replaced by the proofs in it. */
-  readonly paths: readonly string[];
-  /** The other files in those folders. */
-  readonly others: readonly UncheckedFile[];
+  /** The file itself, or the proofs in the folder. */
+  readonly proofs: readonly ListedPath[];
+  /** The other files and folders that the user must be told about. */
+  readonly skipped: readonly ListedSkip[];
+  /** The real paths of the folders that were entered. */
+  readonly folders: readonly string[];
   /** The errors that are known before any check, such as a folder without a proof. */
   readonly errors: readonly InputError[];
   /** What to run instead, if a folder with proofs has scenarios. */
-  readonly advice?: readonly string[];
+  readonly advice?: string | undefined;
+}
+
+export interface ListedPath {
+  readonly path: string;
+  /** The same for all paths to one file. */
+  readonly realPath: string;
+  readonly isLink: boolean;
+}
+
+export interface ListedSkip extends SkippedFile {
+  readonly realPath: string;
 }

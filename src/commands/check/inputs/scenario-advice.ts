@@ -11,7 +11,7 @@ import type { WalkedFile } from '../../framework/input/walk.js';
 export async function scenarioAdvice(
   { files, shell }: Pick<Context, 'files' | 'shell'>,
   folder: string,
-  contents: readonly WalkedFile[],
+  contents: readonly Pick<WalkedFile, 'path'>[],
 ): Promise<string | undefined> {
   for (const { path } of contents) {
     // A file that cannot be read is reported if it is checked, and does not matter otherwise.

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Chunks } from '../../../support/input/input.js';
 import { CommandError } from '../command-error.js';
@@ -59,6 +60,11 @@ export function exists(files: Files, path: string): Promise<boolean> {
     () => true,
     () => false,
   );
+}
+
+/** Returns the same absolute path for all paths to one file. */
+export async function realPathIn(files: Files, path: string): Promise<string> {
+  return (await files.realPath?.(path)) ?? resolve(files.directory, path);
 }
 
 /** Whether an argument names a folder. `-` always means a standard stream. */

@@ -84,6 +84,7 @@ const FIXED: Readonly<Record<string, string | undefined>> = {
 /** The text format for proofs: an optional model line, then the lemmas and the theorem. */
 class ProofGrammar implements TextGrammar<ProofResult> {
   readonly format = 'proof';
+  readonly isProse = isProseAroundLemmas;
   readonly #lines: Line[] = [];
   #usesTabs: boolean | undefined;
   statedModel: Model | undefined;
@@ -119,14 +120,15 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     return undefined;
   }
 
-  isProse({ text, indent }: TextLine): boolean {
-    return indent === 0 && !/^(?:lemma|theorem)\b/.test(text);
-  }
-
   end(end: Position): ProofResult {
     const parsed = parse(this.#lines, end);
     if ('kind' in parsed) return parsed;
     const { proof, places } = parsed;
     return resolved(proof, this.statedModel, (path) => places.at(proof, path));
   }
+}
+
+/** Whether a line neither starts a lemma or the theorem, nor belongs to one. */
+export function isProseAroundLemmas({ text, indent }: TextLine): boolean {
+  return indent === 0 && !/^(?:lemma|theorem)\b/.test(text);
 }

@@ -146,6 +146,37 @@ test.each(['check', 'verify'])('%s lists the text files that it leaves out', asy
   expect(stderr).toMatch(/^note: skipped 5 text files: \S+z\.chain\.old .* 2 more/);
 });
 
+posixTest('a file is reported under its own path, and not under a link to it', async () => {
+  const path = write('week3.chain', UNFINISHED);
+  const link = join(folder, 'latest.chain');
+  symlinkSync('week3.chain', link);
+  expect((await report('verify', folder)).files).toMatchObject([{ file: path }]);
+  expect((await report('check', link, path)).files).toMatchObject([{ file: path }]);
+  expect((await report('check', folder, link)).files).toMatchObject([{ file: link }]);
+});
+
+test('verify names the folders that it does not enter, apart from .git', async () => {
+  for (const name of ['.', '.drafts', '.git', '.named', 'node_modules']) {
+    write(`${name}/a.chain`, PROOF);
+  }
+  const { exit, stderr, unchecked } = await report('verify', folder, join(folder, '.named'));
+  expect([exit, namesIn(unchecked)]).toEqual([0, ['.drafts', 'node_modules']]);
+  expect(stderr).toMatch(/^note: did not enter 2 folders: \S+\.drafts and /);
+});
+
+test.each(['check', 'verify'])(
+  'in JUnit, %s makes a skipped test of a skipped proof, but not of other text',
+  async (command) => {
+    write('a.chain', PROOF);
+    write('answer.md', `My answer:\n${PROOF}`);
+    write('README.md', 'Proofs');
+    const { stdout } = await sameview([command, folder, '--reporter', 'junit']);
+    expect(stdout).toContain('<testsuites name="sameview" tests="2" failures="0" errors="0">');
+    expect(stdout).toMatch(/<testsuite .* skipped="1">/);
+    expect(stdout).toMatch(/<testcase .*answer\.md">\s*<skipped /);
+  },
+);
+
 const WITHOUT_NOTICE: Record<string, (report: string) => string> = {
   json: (report) => JSON.stringify({ ...JSON.parse(report), unchecked: undefined }),
   github: (report) => report.replace(/^::notice::.*\n/, ''),

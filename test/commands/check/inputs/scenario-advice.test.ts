@@ -4,7 +4,7 @@ import { MemoryFiles } from '../../../../src/commands/framework/host/memory-file
 
 test('the search for scenarios skips an unreadable file, but does not hide a bug', async () => {
   const files = new MemoryFiles([]);
-  const advice = () => scenarioAdvice({ files }, '.', [{ path: 'a.chain', isDangling: true }]);
+  const advice = () => scenarioAdvice({ files }, '.', [{ path: 'a.chain' }]);
   expect(await advice()).toBeUndefined();
 
   vi.spyOn(files, 'read').mockImplementation(() => {

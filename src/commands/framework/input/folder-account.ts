@@ -1,0 +1,172 @@
+import { basename, dirname, extname, join } from 'node:path';
+import { findDeclaration, indexOfJsonProof } from '../../../support/input/declaration.js';
+import { isUtf32, utf16Of } from '../../../support/input/encoding.js';
+import { declaresProof } from '../../../support/input/format.js';
+import type { Context } from '../host/context.js';
+import { type Files, isSystemError } from '../host/files.js';
+import { performEach } from '../host/perform.js';
+import type { WalkedFile } from './walk.js';
+
+/** A file in a folder, and what it is. */
+export interface FolderFile extends WalkedFile {
+  readonly kind: FileKind;
+  /** If it is an editor's or a merge tool's backup of a proof, the path of that proof. */
+  readonly backupOf?: string;
+}
+
+export type FileKind =
+  /** A file that has the name of a proof, or declares the format of one. */
+  | 'proof'
+  /** A document, such as a README, that contains a proof. */
+  | 'quotation'
+  | 'broken-link'
+  | 'unreadable'
+  /** Text in an encoding that no command reads. */
+  | 'utf-32'
+  | 'text'
+  | 'binary';
+
+/** How much of a file is searched for a proof. A gate must search all of it. */
+export type SearchDepth = 'whole file' | 'start';
+
+/**
+ * Says what each file in a folder is. `check`, `verify` and `scenarios` all ask this function, so
+ * they cannot disagree on what a proof is.
+ */
+export async function accountFor(
+  context: Context,
+  files: readonly WalkedFile[],
+  depth: SearchDepth = 'whole file',
+): Promise<readonly FolderFile[]> {
+  const task = { doing: 'looked at', unit: 'files' };
+  const identified = await performEach(context, task, files, async (file) => ({
+    ...file,
+    kind: await kindOf(context.files, file, depth),
+  }));
+
+  const originals = originalsOfBackups(identified);
+  return identified.map((file) => {
+    const backupOf = originals.get(file.path);
+    return backupOf === undefined ? file : { ...file, backupOf };
+  });
+}
+
+/** Whether a file is a proof, or cannot be read but has a name that a proof could have. */
+export function mayBeProof({ path, kind }: FolderFile): boolean {
+  if (kind === 'broken-link') {
+    return PROOF_NAME.test(path);
+  }
+  return kind === 'proof' || (kind === 'unreadable' && mayHaveTitle(path));
+}
+
+/** Whether a file contains a proof, if only as a quotation. */
+export function holdsProof({ kind }: FolderFile): boolean {
+  return kind === 'proof' || kind === 'quotation';
+}
+
+/** Windows adds `.txt` to a name without showing it. */
+const PROOF_NAME = /\.(?:chain|proof|simplices|windows)(?:\.txt)?$/i;
+
+const PLAIN_TEXT_EXTENSIONS: readonly string[] = ['.txt', '.json', '.ndjson', '.jsonl'];
+
+async function kindOf(files: Files, file: WalkedFile, depth: SearchDepth): Promise<FileKind> {
+  if (file.isDangling) {
+    return 'broken-link';
+  }
+  if (PROOF_NAME.test(file.path)) {
+    return 'proof';
+  }
+
+  try {
+    return await kindByContents(files, file.path, depth);
+  } catch (error) {
+    if (!isSystemError(error)) {
+      throw error;
+    }
+    return 'unreadable';
+  }
+}
+
+async function kindByContents(files: Files, path: string, depth: SearchDepth): Promise<FileKind> {
+  const survey = new TextSurvey();
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of files.read(path, true)) {
+      survey.add(chunk);
+      yield chunk;
+      if (depth === 'start') {
+        return;
+      }
+    }
+  }
+
+  const declaration = await findDeclaration(chunks());
+  if (declaresProof(declaration)) {
+    return declaration?.isQuoted && !mayHaveTitle(path) ? 'quotation' : 'proof';
+  }
+  if (survey.isUtf32) {
+    return 'utf-32';
+  }
+  if (survey.isBinary && !hasPlainTextExtension(path)) {
+    return 'binary';
+  }
+  return survey.hasJsonProof && declaration === undefined ? 'quotation' : 'text';
+}
+
+/** Enough characters to hold a JSON field that a chunk has cut in two. */
+const OVERLAP = 100;
+
+/** What else a file's bytes reveal while they are searched for a declaration. */
+class TextSurvey {
+  isUtf32 = false;
+  /** Like Git, this takes a file to be binary if it has a NUL near its start. */
+  isBinary = false;
+  hasJsonProof = false;
+  #encoding: string | undefined;
+  #tail = '';
+
+  add(chunk: Uint8Array): void {
+    const isFirst = this.#encoding === undefined;
+    this.#encoding ??= utf16Of(chunk) ?? 'utf-8';
+    const text = this.#tail + new TextDecoder(this.#encoding).decode(chunk);
+    this.#tail = text.slice(-OVERLAP);
+
+    if (isFirst) {
+      this.isUtf32 = isUtf32(chunk);
+      this.isBinary = text.includes('\0');
+    }
+    this.hasJsonProof ||= indexOfJsonProof(text) >= 0;
+  }
+}
+
+function hasPlainTextExtension(path: string): boolean {
+  return PLAIN_TEXT_EXTENSIONS.includes(extname(path).toLowerCase());
+}
+
+/** In plain text, whatever is above the header is a title. Elsewhere, it is a document. */
+function mayHaveTitle(path: string): boolean {
+  return hasPlainTextExtension(path) || extname(path) === '';
+}
+
+/** Maps each backup to its original. A file whose original is gone counts as a file of its own. */
+function originalsOfBackups(files: readonly FolderFile[]): ReadonlyMap<string, string> {
+  const proofs = new Set(files.filter(mayBeProof).map(({ path }) => path));
+  const originals = new Map<string, string>();
+
+  // A backup has a longer name than its original, which may turn out to be a backup itself.
+  for (const { path } of files.toSorted((a, b) => a.path.length - b.path.length)) {
+    const original = originalByName(path);
+    if (original !== undefined && proofs.has(original)) {
+      proofs.delete(path);
+      originals.set(path, original);
+    }
+  }
+  return originals;
+}
+
+const BACKUP_NAME = /^(?:(.+)(?:~|\.bak|\.orig)|#(.+)#)$/;
+
+function originalByName(path: string): string | undefined {
+  const [, suffixed, enclosed] = BACKUP_NAME.exec(basename(path)) ?? [];
+  const name = suffixed ?? enclosed;
+  return name && join(dirname(path), name);
+}

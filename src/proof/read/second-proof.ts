@@ -1,0 +1,45 @@
+import { findDeclaration } from '../../support/input/declaration.js';
+import type { Position } from '../../support/input/diagnostic.js';
+import type { FormatName } from '../../support/input/format.js';
+import { type Chunks, openInput } from '../../support/input/input.js';
+import { read } from '../../support/input/reader.js';
+import { type TextGrammar, TextReader } from '../../support/input/text-reader.js';
+import { isProseAroundLemmas } from '../lemmas/format/read.js';
+import { skippedProofAt } from './skipped-proof.js';
+import { isProseAroundChain } from './text.js';
+
+/**
+ * Finds the second proof that `check` would skip in a file, without checking the first one.
+ * @param open reads the file from its start
+ */
+export async function findSecondProof(open: () => Chunks): Promise<Position | undefined> {
+  const declaration = await findDeclaration(open());
+  const input = await openInput(open());
+  // The readers of JSON skip nothing.
+  if (input.isJson) {
+    await input.close();
+    return undefined;
+  }
+
+  const format = declaration?.name ?? input.format?.name ?? 'chain';
+  await read(input, ({ reading }) => new TextReader(skimming(format), undefined, reading));
+  return skippedProofAt(input.reading);
+}
+
+/** A grammar that tells a proof from the prose around it, and ignores the proof. */
+function skimming(format: FormatName): TextGrammar<'skimmed'> {
+  const common = {
+    format,
+    isModelKnown: true,
+    line: () => undefined,
+    end: () => 'skimmed' as const,
+  };
+  switch (format) {
+    case 'chain':
+      return { ...common, hasPercentComments: true, isProse: isProseAroundChain };
+    case 'proof':
+      return { ...common, isProse: isProseAroundLemmas };
+    default:
+      return common;
+  }
+}
