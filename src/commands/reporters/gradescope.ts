@@ -15,7 +15,10 @@ export function gradescope(report: Report): string {
   const skipped = notices.map((notice) => `${renderDiagnostic(notice, notice.source, PLAIN)}\n`);
   const note = remark === undefined ? '' : `${remark}\n`;
   const output = warningsText(warnings, PLAIN) + skipped.join('') + note || undefined;
-  return jsonDocument({ score: total, output, tests: findings.map(testOf) });
+
+  // Gradescope reads the top-level output as HTML by default.
+  const format = output && 'text';
+  return jsonDocument({ score: total, output, output_format: format, tests: findings.map(testOf) });
 }
 
 function testOf(finding: Finding): object {

@@ -87,7 +87,7 @@ test('beyond GitHub’s limit of ten errors or notices, the tenth one gives the 
 
 test('SARIF has a result for each error, a rule for each code, and the other verdicts', () => {
   const [run] = JSON.parse(formatReport(REPORT, 'sarif')).runs;
-  expect(run.tool.driver.rules).toEqual([
+  expect(run.tool.driver.rules).toMatchObject([
     { id: 'link.no-witness', shortDescription: { text: CODES['link.no-witness'] } },
   ]);
   expect(run.properties.verdicts).toEqual([
@@ -102,6 +102,31 @@ test('SARIF has a result for each error, a rule for each code, and the other ver
   ]);
 });
 
+test('SARIF has the descriptions and the whole region that GitHub requires', () => {
+  const warnings = [
+    { source: 'a.chain', code: 'claim.few-rounds', at: undefined, message: 'too few' },
+  ] as const;
+  const [run] = JSON.parse(formatReport({ ...REPORT, warnings }, 'sarif')).runs;
+
+  expect(run.tool.driver.rules).toMatchObject(
+    (['link.no-witness', 'claim.few-rounds'] as const).map((code) => ({
+      fullDescription: { text: CODES[code] },
+      help: { text: expect.stringContaining(`sameview explain ${code}`) },
+    })),
+  );
+  expect(run.results).toMatchObject(
+    [
+      { startLine: 4, startColumn: 2, endLine: 4, endColumn: 3 },
+      { startLine: 1, startColumn: 1, endLine: 1, endColumn: 2 },
+    ].map((region) => ({ locations: [{ physicalLocation: { region } }] })),
+  );
+});
+
+test('Gradescope is told that the output above the tests is text, and not HTML', () => {
+  const report = JSON.parse(formatReport({ ...REPORT, remark: 'skipped <a>.md' }, 'gradescope'));
+  expect(report).toMatchObject({ output: 'skipped <a>.md\n', output_format: 'text' });
+});
+
 test('SARIF says that a column counts UTF-16 units, as locations do', async () => {
   const run = 'sameview/run 1\np0: 😀!p1 x?\np1: 😀?\n';
   const { stdout } = await sameview('recover - --reporter sarif', { stdin: run });
@@ -110,7 +135,7 @@ test('SARIF says that a column counts UTF-16 units, as locations do', async () =
   const startColumn = 1 + run.split('\n')[1]!.indexOf('x');
   expect([columnKind, physicalLocation.region]).toEqual([
     'utf16CodeUnits',
-    { startLine: 2, startColumn },
+    { startLine: 2, startColumn, endLine: 2, endColumn: startColumn + 1 },
   ]);
 });
 

@@ -182,7 +182,8 @@ const WITHOUT_NOTICE: Record<string, (report: string) => string> = {
   github: (report) => report.replace(/^::notice::.*\n/, ''),
   junit: (report) => report.replace(/^ {4}<system-out>.*\n/m, ''),
   sarif: (report) => JSON.stringify({ ...JSON.parse(report).runs[0], invocations: undefined }),
-  gradescope: (report) => JSON.stringify({ ...JSON.parse(report), output: undefined }),
+  gradescope: (report) =>
+    JSON.stringify({ ...JSON.parse(report), output: undefined, output_format: undefined }),
 };
 
 test.each(Object.entries(WITHOUT_NOTICE))(
