@@ -86,6 +86,6 @@ runs:
         node "$GITHUB_ACTION_PATH/bin/sameview.js" grade "$ASSIGNMENT" "$ANSWERS" \
           ${HINTS:+--hints "$HINTS"} ${SINGLE:+--single} ${TRUST:+--trust} \
           --feedback "$feedback" --reporter github || verdict=$?
-        # A job summary cannot show the figures, and the reports draw the same executions as text.
-        grep --no-filename --invert-match '^!\[' "$feedback"/*.md >>"$GITHUB_STEP_SUMMARY" || true
+        node "$GITHUB_ACTION_PATH/node_modules/jiti/lib/jiti-cli.mjs" \
+          "$GITHUB_ACTION_PATH/tools/action/main.ts" "$feedback" "$GITHUB_STEP_SUMMARY" || true
         exit "$verdict"

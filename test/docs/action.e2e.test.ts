@@ -36,6 +36,26 @@ test('the GitHub Action annotates errors, and adds the feedback to the job summa
   expect(readFileSync(summary, 'utf8')).toMatch(/^# Homework 3: answers\n\n0 of 5 points\n/);
 });
 
+const MIB = 1024 * 1024;
+
+test.each([
+  [300, /x\n\n# Homework 3: answers\n.*left out: 1 of 1\./s, false],
+  [20, /x$/, true],
+])('the GitHub Action adds no more than the %i bytes left in a summary', (room, end, warns) => {
+  cpSync(join(ROOT, 'examples/student-repository'), folder, { recursive: true });
+  const summary = join(folder, 'nearly-full.md');
+  writeFileSync(summary, 'x'.repeat(MIB - room));
+
+  const inputs = { GITHUB_STEP_SUMMARY: summary, ASSIGNMENT: 'homework.json', ANSWERS: 'answers' };
+  const { status, stdout } = runStep(-1, inputs);
+
+  const written = readFileSync(summary);
+  expect(written.length).toBeLessThanOrEqual(MIB);
+  expect(written.subarray(MIB - room - 1).toString()).toMatch(end);
+  expect(stdout.includes('::warning::The step summary has no room')).toBe(warns);
+  expect(status).toBe(1);
+});
+
 test("the GitHub Action grades one student's algorithm, and links to no missing figure", () => {
   const algorithm = `export default { name: 'own', rounds: () => 1, init: (p, n, f, v) => v,
     send() {}, receive: (v) => v, decide: (v) => v };`;
