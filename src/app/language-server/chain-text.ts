@@ -15,24 +15,24 @@ import { stepsOf } from '../../proof/statements/instances.js';
 import { readStatements } from '../../proof/statements/read-statements.js';
 import { type StatementValues, valuesOf } from '../../proof/statements/values.js';
 import type { WrittenGap } from '../../similarity/connect/written-gap.js';
-import { openInput } from '../../support/input/input.js';
+import type { Input } from '../../support/input/input.js';
 import { typedSpan } from '../../support/input/lines.js';
-import { Reading } from '../../support/input/reading.js';
-import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
+import { openText } from './open-text.js';
+import { runTimeSliced } from './time-slicing.js';
 
 /* A document as the parser and the checker see it. Lines and columns count from 0, as in LSP. */
 
 /** Checks a whole chain. The links in its gaps are only counted, and `check` checks them. */
-export async function checkText(
-  text: string,
-  signal: AbortSignal,
-  reading = new Reading(),
-): Promise<CheckedChain> {
-  return checkChain(await openInput(timeSlicedChunks(text, signal), reading), {
+export async function checkInput(input: Input, signal: AbortSignal): Promise<CheckedChain> {
+  return checkChain(input, {
     gaps: 'decide',
     all: true,
     perform: (_, work) => runTimeSliced(work, signal),
   });
+}
+
+export async function checkText(text: string, signal: AbortSignal): Promise<CheckedChain> {
+  return checkInput(await openText(text, signal), signal);
 }
 
 /** A valid execution in a text, and the one before it. */
@@ -66,7 +66,7 @@ export async function stepsAround(
   signal: AbortSignal,
 ): Promise<LineSteps> {
   const found = new LineSteps(line + 1);
-  const source = await openInput(timeSlicedChunks(text, signal));
+  const source = await openText(text, signal);
   const { input, hasStatements } = await lookAhead(source, {});
   // An editor asks about the terms as they are written, and not about the members between them.
   input.reading.ellipsesAreGaps = true;

@@ -1,4 +1,4 @@
-import type { Hover, Position } from 'vscode-languageserver';
+import type { Hover, MarkupKind, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Path } from '../../kernel/model/model.js';
 import { listedDelivery } from '../../model/message-delivery.js';
@@ -22,18 +22,29 @@ import {
   verdictText,
 } from '../../topics/rollback-recovery/report/text.js';
 import { lineOf, linkOf, type StepInText, stepAt, witnessRange } from './chain-text.js';
-import { formatOf } from './diagnose.js';
-import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
+import { formatOf, openText } from './open-text.js';
+import { runTimeSliced } from './time-slicing.js';
 
 /** Returns the hover text for a position, or null if there is none. */
 export async function hover(
   document: TextDocument,
   position: Position,
   signal: AbortSignal,
+  kind: MarkupKind = 'markdown',
 ): Promise<Hover | null> {
-  const words = await HOVERS[formatOf(document)](document, position, signal);
+  const format = await formatOf(document, signal);
+  const words = (await HOVERS[format](document, position, signal))?.trimEnd();
   if (words === undefined) return null;
-  return { contents: { kind: 'markdown', value: `\`\`\`text\n${words.trimEnd()}\n\`\`\`` } };
+  return { contents: { kind, value: kind === 'markdown' ? codeBlock(words) : words } };
+}
+
+/** The fence is longer than any in the text, which may quote the document. */
+function codeBlock(text: string): string {
+  let fence = '```';
+  while (text.includes(fence)) {
+    fence += '`';
+  }
+  return `${fence}text\n${text}\n${fence}`;
 }
 
 const HOVERS = {
@@ -122,7 +133,7 @@ async function doubleText(
   { line, character }: Position,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const read = await checkWindows(timeSlicedChunks(document.getText(), signal));
+  const read = await checkWindows(await openText(document.getText(), signal));
   if (read.kind === 'invalid') return undefined;
   const { doubles, names } = read.proof;
   const [text, words] = [lineOf(document, line).replace(/#.*/, ''), /[^\s,]+/g];
@@ -144,7 +155,7 @@ async function rollbackOf(
   { line }: Position,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const named = await readRun(timeSlicedChunks(document.getText(), signal));
+  const named = await readRun(await openText(document.getText(), signal));
   if (named.kind === 'invalid' || named.placeOf === undefined) return undefined;
   const { placeOf } = named;
   const process = named.run.events.findIndex(

@@ -11,10 +11,10 @@ import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { MAX_DRAFT_LINES } from '../../proof/fix/draft.js';
 import { planNextStep } from '../../proof/next/plan-next-step.js';
 import type { Diagnostic, Fix, FixEdit } from '../../support/input/diagnostic.js';
-import { openInput } from '../../support/input/input.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { checkText } from './chain-text.js';
-import { diagnoseProof, formatOf } from './diagnose.js';
+import { diagnoseProof } from './diagnose.js';
+import { formatOf, openText } from './open-text.js';
 
 /**
  * Searches for a fix for the error at the start of a range, or else the first one on its line. At
@@ -47,10 +47,10 @@ async function offerAt(
   start: Position,
   signal: AbortSignal,
 ): Promise<Offer | undefined> {
-  const format = formatOf(document);
+  const format = await formatOf(document, signal);
   const line = start.line + 1;
   if (format === 'proof') {
-    const [error] = await diagnoseProof(await openInput(document.getText()), signal, line);
+    const [error] = await diagnoseProof(await openText(document.getText(), signal), signal, line);
     return error && fixOffer(error);
   }
   if (format !== 'chain') {

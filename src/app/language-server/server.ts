@@ -5,6 +5,7 @@ import {
   createConnection,
   type InitializeParams,
   type InitializeResult,
+  MarkupKind,
   TextDocumentSyncKind,
   TextDocuments,
 } from 'vscode-languageserver';
@@ -17,9 +18,10 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { diagnose, formatOf, toLspDiagnostic } from './diagnose.js';
+import { diagnose, toLspDiagnostic } from './diagnose.js';
 import { fillGapActions } from './gap-edits.js';
 import { hover } from './hover.js';
+import { formatOf } from './open-text.js';
 import { quickFixActions } from './quick-fix.js';
 import { addWitnessActions, completeWitness } from './witness-edits.js';
 
@@ -56,7 +58,6 @@ export function serve(input: Readable, output: Writable): Promise<boolean> {
       return createProtocolConnection(reader, writer, logger, { messageStrategy });
     }, watchDog);
     input.on('end', end).on('close', end);
-    connection.onInitialize(() => CAPABILITIES);
     const documents = new TextDocuments(TextDocument);
     handleRequests(connection, documents);
     publishDiagnostics(connection, documents);
@@ -69,9 +70,16 @@ export function serve(input: Readable, output: Writable): Promise<boolean> {
 type Connection = ReturnType<typeof createConnection>;
 
 function handleRequests(connection: Connection, documents: TextDocuments<TextDocument>): void {
+  let hoverKind: MarkupKind | undefined;
+  connection.onInitialize(({ capabilities }) => {
+    // The editor lists the formats that it can show, with the preferred one first.
+    hoverKind = capabilities.textDocument?.hover?.contentFormat?.find(MarkupKind.is);
+    return CAPABILITIES;
+  });
+
   connection.onHover(({ textDocument, position }, token) => {
     const document = documents.get(textDocument.uri);
-    return document ? hover(document, position, signalOf(token)) : null;
+    return document ? hover(document, position, signalOf(token), hoverKind) : null;
   });
   connection.onCompletion(async ({ textDocument, position }, token) => {
     const document = documents.get(textDocument.uri);
@@ -96,7 +104,8 @@ function publishDiagnostics(connection: Connection, documents: TextDocuments<Tex
     const check = new AbortController();
     checks.set(uri, check);
     try {
-      const found = await diagnose(document.getText(), formatOf(document), check.signal);
+      const format = await formatOf(document, check.signal);
+      const found = await diagnose(document.getText(), format, check.signal);
       const diagnostics = found.map((it) => toLspDiagnostic(it, document));
       if (!check.signal.aborted) await connection.sendDiagnostics({ uri, version, diagnostics });
     } catch (error) {

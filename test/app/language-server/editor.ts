@@ -45,9 +45,9 @@ export class Editor {
   }
 
   /** Greets a server for a file with this name. */
-  static async open(name: string, server = ownServer()): Promise<Editor> {
+  static async open(name: string, server = ownServer(), capabilities = {}): Promise<Editor> {
     const editor = new Editor(`file:///homework/${name}`, server);
-    await editor.ask('initialize', { processId: null, rootUri: null, capabilities: {} });
+    await editor.ask('initialize', { processId: null, rootUri: null, capabilities });
     return editor;
   }
 

@@ -226,3 +226,17 @@ test.each([
   expect(contents.value.replace('```text\n', '')).toMatch(words);
   await editor.close();
 });
+
+test.each([
+  [['plaintext'], 'plaintext', /^lemma/],
+  [['plaintext', 'markdown'], 'plaintext', /^lemma/],
+  [['markdown', 'plaintext'], 'markdown', /^````text\nlemma.*\n```\n````$/s],
+])('an editor that shows %j gets a hover in %s', async (contentFormat, kind, value) => {
+  const capabilities = { textDocument: { hover: { contentFormat } } };
+  const editor = await Editor.open('answer.proof', undefined, capabilities);
+  await editor.write('```\nsameview/proof 1\nlemma silence(p) from round k:\n```\n');
+  expect(await editor.askAt('hover', 2, 8)).toEqual({
+    contents: { kind, value: expect.stringMatching(value) },
+  });
+  await editor.close();
+});
