@@ -15,7 +15,7 @@ const files = {
 test.each([
   ['check open', 1, 'the last window contains p2=0'],
   ['check open --hints few', 1, '│ ^^^^\nrejected'],
-  ['check open --hints few', 1, 'or not all 1 in the last\n\n  11 │'],
+  ['check open --hints few', 1, 'and all 1 at the other\n\n  11 │'],
   ['check open --all', 2, '--all does not apply'],
   ['draw open', 0, 'open:12:1: window.end'],
   ['check headless', 0, 'assumed the missing header "sameview/windows 1"'],

@@ -52,14 +52,19 @@ export function windowsConclusion(proof: WindowProof, asked?: AgreementProblem):
   ];
 }
 
-/** The message and the hint for a fault. */
+/**
+ * The message and the hint for a fault.
+ * @param isReversed whether the author's first window is the last one of `proof`
+ */
 export function explainWindowFault(
   fault: WindowFault,
   proof: NamedWindows,
+  { isReversed = false } = {},
 ): readonly [string, string] {
   const { n, f, doubles, windows, names, first = 0 } = proof;
   const name = (p: number): string => processName({ first }, p);
   const { index } = fault;
+  const endWith = (value: number): string => (value === (isReversed ? 1 : 0) ? 'first' : 'last');
   const isDouble = fault.code.startsWith('double.');
   const subject = isDouble ? names[index] : `window ${index + 1}`;
   const listed = (isDouble ? doubles[index]!.hears : windows[index]) ?? [];
@@ -106,7 +111,7 @@ export function explainWindowFault(
       ];
     case 'window.end':
       return [
-        `the ${fault.value === 0 ? 'first' : 'last'} window contains ${names[item]}`,
+        `the ${endWith(fault.value)} window contains ${names[item]}`,
         proof.validity
           ? `use a double of ${name(0)} with input ${fault.value} in this window, ` +
             'so that validity applies'
@@ -114,7 +119,7 @@ export function explainWindowFault(
       ];
     case 'window.no-sender':
       return [
-        `the sender ${name(0)} is Byzantine in the ${fault.value === 0 ? 'first' : 'last'} window`,
+        `the sender ${name(0)} is Byzantine in the ${endWith(fault.value)} window`,
         `add a window with a double of ${name(0)} with input ${fault.value}, ` +
           'so that validity applies',
       ];

@@ -1,4 +1,4 @@
-import { type WindowFault, windowProofFault } from '../../kernel/byzantine/checker.js';
+import type { WindowFault } from '../../kernel/byzantine/checker.js';
 import { modelDiagnostic } from '../../model/notation/explain-execution.js';
 import {
   type Diagnostic,
@@ -16,7 +16,8 @@ import { type Normalizer, type TextGrammar, TextReader } from '../../support/inp
 import { quote } from '../../support/text/json.js';
 import { lookalikeIn } from '../../support/text/lookalike.js';
 import type { NamedWindows } from './construction.js';
-import { describeByzantine, explainWindowFault } from './explain.js';
+import { firstWindowFault } from './direction.js';
+import { describeByzantine } from './explain.js';
 
 /*
  * The text format for proofs that Byzantine consensus needs n > 3f. A line declares either a double
@@ -139,10 +140,10 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     });
     const windows = this.#windows.map((line) => wordsOf(line).map(this.#indexOf));
     const proof = { ...this.#model, doubles, windows, names: [...this.#indexes.keys()] };
-    const found = windowProofFault(proof);
+    const found = firstWindowFault(proof);
     const fault =
       found &&
-      diagnosticOf(found.code, this.#positionOf(found) ?? end, ...explainWindowFault(found, proof));
+      diagnosticOf(found.fault.code, this.#positionOf(found.fault) ?? end, ...found.explanation);
     return { kind: 'windows', proof, fault };
   }
 

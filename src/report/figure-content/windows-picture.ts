@@ -1,6 +1,7 @@
 import type { Ring } from '../../draw/model/ring.js';
 import type { WindowProof } from '../../kernel/byzantine/checker.js';
 import type { NamedWindows } from '../../proof/byzantine/construction.js';
+import { startValueOf } from '../../proof/byzantine/direction.js';
 import { describeByzantine } from '../../proof/byzantine/explain.js';
 import { plural } from '../../support/text/count.js';
 import { processNames, processRanges } from '../../support/text/list.js';
@@ -81,18 +82,20 @@ function orderAroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): 
 
 function reasonOf(proof: WindowProof, index: number, names: Names): string {
   const { windows } = proof;
-  const [zero, one] = [valueName(names, 0), valueName(names, 1)];
+  const startValue = startValueOf(proof) ?? 0;
+  const decision = valueName(names, startValue);
+  const opposite = valueName(names, 1 - startValue);
   const sender = `sender ${processName(names, 0)}`;
   const [start, contradiction] = proof.validity
-    ? [`The ${sender} has input ${zero}, so the correct processes`, `the ${sender} has`]
-    : [`All correct processes have input ${zero}, so they`, 'they all have'];
-  if (index === 0) return `${start} decide ${zero}.`;
+    ? [`The ${sender} has input ${decision}, so the correct processes`, `the ${sender} has`]
+    : [`All correct processes have input ${decision}, so they`, 'they all have'];
+  if (index === 0) return `${start} decide ${decision}.`;
   const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
   const subject = `${processesIn(proof, shared, names)} ${plural(shared.length, 'has', 'have')}`;
-  const end = index === windows.length - 1 ? ` But ${contradiction} input ${one}.` : '';
+  const end = index === windows.length - 1 ? ` But ${contradiction} input ${opposite}.` : '';
   return (
     `${subject} the same view as in window ${index}, ` +
-    `so the correct processes decide ${zero}.${end}`
+    `so the correct processes decide ${decision}.${end}`
   );
 }
 
