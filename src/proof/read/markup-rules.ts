@@ -80,6 +80,11 @@ const TABLE_NOTE = 'a Markdown table was read row by row';
 /** The rules apply in this order, because a list item or a table cell may contain LaTeX. */
 export const MARKUP: readonly { readonly message: string; readonly rules: readonly Rule[] }[] = [
   {
+    message: 'read P as p',
+    // A calligraphic P is a name, and not a process.
+    rules: [[/P(?=_)(?<!\\math(?:cal|scr)\s*P)/g, () => 'p']],
+  },
+  {
     message: 'LaTeX was read as plain notation',
     rules: [
       [/p_[{(](\d+)[})]/g, (process) => `p${process}`],
