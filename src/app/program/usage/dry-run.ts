@@ -50,7 +50,10 @@ async function safeOperands(
   command: CommandUnknownOpts,
   context: Context,
 ): Promise<readonly string[] | undefined> {
-  await checkOptions(command, context.files);
+  const rules = await checkOptions(command, context.files);
+  if (command.name() === 'explore' && !rules.isGiven('--algorithm') && !rules.isGiven('--exec')) {
+    rules.assertApplicable('proofPage');
+  }
   await checkExtension({ ...context, note: ignore }, command);
 
   // An option that lacks its value takes the next option instead.

@@ -15,6 +15,7 @@ import { shellWord } from '../../../support/text/shell.js';
 import { withCaretHint } from './lost-caret.js';
 import { withUnusedOutputs } from './overwrite.js';
 import { siblingHint, withOwnSelection } from './siblings.js';
+import { explainSizesHint, positionalSizesHint } from './sizes.js';
 import { didYouMean, type UsageContext } from './suggestion.js';
 import {
   otherWayFor,
@@ -43,6 +44,7 @@ export async function explainFailure(
     (await modelAsArguments(command, context)) ??
     (await endsAsOptions(command, context)) ??
     (await withStarterHint(error, context)) ??
+    (await withScenariosHint(error, context)) ??
     (await withGradingHint(error, command, context)) ??
     (await splitExecution(command, context));
   return (
@@ -69,6 +71,24 @@ async function withStarterHint(
   const hint = `to start from a sample, run: sameview new ${starter}`;
   return new CommandError({ ...diagnostic, hint }, source);
 }
+
+/** The bundled scenarios are in a folder of the package, and not in the user's own. */
+async function withScenariosHint(
+  error: Error,
+  { files, dryRun }: UsageContext,
+): Promise<CommandError | undefined> {
+  if (!(error instanceof UnreadableError) || !SCENARIOS_FOLDER.test(error.path)) {
+    return undefined;
+  }
+  if ((await exists(files, error.path)) || !(await dryRun(['scenarios']))) {
+    return undefined;
+  }
+
+  const hint = 'to check the scenarios that come with sameview, run: sameview scenarios';
+  return new CommandError({ ...error.diagnostic, hint }, error.source);
+}
+
+const SCENARIOS_FOLDER = /^(\.[/\\])?scenarios[/\\]?$/;
 
 /** `grade FOLDER` has the submissions, but does not say what to grade them against. */
 async function withGradingHint(
@@ -204,7 +224,9 @@ async function usageDiagnostic(
   // A file that exists is more likely a second input than an output.
   const isFile = await exists(context.files, surplus);
   const guess = isFile ? undefined : suggestArgument(command, argv, surplus);
-  const hint = await didYouMean([endsAsBetween(command, argv, operands), guess], context);
+  const hint =
+    (await positionalSizesHint(command, context)) ??
+    (await didYouMean([endsAsBetween(command, argv, operands), guess], context));
   const isMissing = code === 'commander.missingMandatoryOptionValue';
   return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, hint ?? seeHelp);
 }
@@ -250,6 +272,7 @@ async function optionHint(
     return `to save the output, redirect it with > ${shellWord(value, shell)}`;
   const guess =
     (await selectionHint(command, context)) ??
+    (await explainSizesHint(command, typed, context)) ??
     (await didYouMean(suggestOption(command, argv, typed), context, value)) ??
     (await siblingHint(context));
   return guess ?? otherWayFor(typed) ?? seeHelp;

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../../../src/app/cli/index.js';
+
+test.each([
+  ['generate 3 1', '"sameview generate -n 3 -f 1"'],
+  ['generate 4 1 -r 1', '"sameview generate -n 4 -f 1 -r 1"'],
+  ['solve 4 -f 2', '"sameview solve -n 4 -f 2"'],
+  ['generate 3 1 1', 'generate --help'],
+  ['generate 3 -n 3 -f 1', 'generate --help'],
+  ['explain -n 4 -f 2', 'run: sameview check -n 4 -f 2 --why'],
+  ['explain -n 4', 'run: sameview check -n 3 -f 1 --why'],
+  ['check scenarios/', 'run: sameview scenarios'],
+  ['verify k.simplices --agreement 2', 'leave out --agreement'],
+  ['check -n 5 -f 2 --agreement 2', '"sameview generate -n 5 -f 2 --agreement 2"'],
+])('"%s" gets a hint that leads on', async (line, hint) => {
+  const { exit, stderr } = await sameview(line);
+  expect([exit, stderr]).toEqual([2, expect.stringContaining(hint)]);
+});
+
+test('a missing file in a folder of scenarios is only a missing file', async () => {
+  expect((await sameview('check scenarios/a.chain')).stderr).not.toContain('hint');
+});
