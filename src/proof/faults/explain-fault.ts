@@ -16,7 +16,7 @@ import {
   SMALLER_LINKS,
 } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
-import type { ChainFault, FaultyChain } from './faults.js';
+import { type ChainFault, type FaultyChain, isForbiddenGap } from './faults.js';
 
 /** With `few`, the reader is left to work out why a link is invalid. */
 export type Hints = 'all' | 'few';
@@ -76,12 +76,37 @@ function explainInstance(
       ...explainRequirement(fault.fault, requirements, first),
     });
   if (model === undefined) throw new Error('a chain was rejected without a model');
-  const { at, rejected } = fault;
+  const { at, rejected, backwards } = fault;
+  if (backwards) {
+    const cause = explainFault(backwards, model, requirements, hints, first);
+    return { code: rejected.fault.code, at, ...explainBackwards(backwards, cause, first) };
+  }
+
   const explain = hints === 'all' ? explainNamedRejection : studentHint;
   const explanation = fault.isGap
     ? { message: 'this ≈ is a gap, because no single link joins its executions', hint: NO_GAPS }
     : explain(rejected, model, first, nameOfLink(fault, first));
   return namingInstance({ code: rejected.fault.code, at, ...explanation });
+}
+
+/** Says where a chain from α^n goes wrong, because the diagnostic cannot point there. */
+function explainBackwards(
+  fault: ChainFault,
+  { at, message, hint }: Diagnostic,
+  first: number,
+): Explanation {
+  const subject = 'the chain from all 1';
+  const place = at ? ` on line ${at.line}` : '';
+
+  if (fault.kind === 'demand' && fault.fault.code === 'claim.end') {
+    const found = briefExecution(fault.fault.found, first);
+    const wanted = briefExecution(fault.fault.wanted, first);
+    return {
+      message: `${subject} ends at ${found}${place}, not at α^0 = ${wanted} without failures`,
+    };
+  }
+  const problem = isForbiddenGap(fault) ? `a gap${place}` : `an error${place}: ${message}`;
+  return { message: `${subject} has ${problem}`, ...(hint && { hint }) };
 }
 
 /** A link is called by the author's names. In a statement, it has no number. */

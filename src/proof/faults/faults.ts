@@ -20,6 +20,11 @@ export type ChainFault = (
       readonly names?: readonly [before: string | undefined, after: string | undefined];
       /** Whether the link is part of a statement, and so has no number in a chain. */
       readonly isStatement?: true;
+      /**
+       * For an end of a chain that starts at α^n, the real reason why that chain is no proof.
+       * @internal
+       */
+      readonly backwards?: ChainFault;
     }
   | {
       readonly kind: 'demand';
@@ -78,6 +83,16 @@ export function isUnparsed({ faults: [fault] }: FaultyChain): boolean {
 export function codeOf(it: ChainFault): string {
   if (it.kind === 'unreadable') return it.diagnostic.code;
   return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
+}
+
+/** The fault that the author has to repair, which for a chain from α^n is not its start. */
+export function underlyingFault(fault: ChainFault): ChainFault {
+  return (fault.kind === 'rejected' && fault.backwards) || fault;
+}
+
+/** Whether a fault is a gap where gaps are not allowed. The gap may be true or false. */
+export function isForbiddenGap(fault: ChainFault): boolean {
+  return codeOf(fault) === 'claim.gap' || (fault.kind === 'rejected' && fault.isGap === true);
 }
 
 export function unreadableFault({
@@ -156,6 +171,13 @@ export class FaultList {
     const place = listed.findLastIndex((it) => it.index <= index) + 1;
     listed.splice(place, 0, { fault, index, instances });
     this.#omitted += listed.splice(MAX_KEPT).length;
+  }
+
+  /** Adds details to the faults that have become known only later. */
+  amend(amended: (fault: ChainFault) => ChainFault): void {
+    for (const [place, listed] of this.#listed.entries()) {
+      this.#listed[place] = { ...listed, fault: amended(listed.fault) };
+    }
   }
 
   /** All faults, or only the first. There must be one. */

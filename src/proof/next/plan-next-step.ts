@@ -5,7 +5,7 @@ import { whyNoProof } from '../../similarity/generate/provable.js';
 import { grouped } from '../../support/text/count.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import type { KeptStep } from '../check/kept-steps.js';
-import { codeOf } from '../faults/faults.js';
+import { codeOf, isForbiddenGap } from '../faults/faults.js';
 import { courseOf } from './course.js';
 import { inputsLeft, type PlannedLink, planLink } from './induction.js';
 import type { UnfinishedText } from './next-line.js';
@@ -144,9 +144,7 @@ function obstacleInForm(checked: CheckedChain): string | undefined {
     return 'it only continues a single chain, and the statements in this file do not form one';
   }
   const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
-  const isGap =
-    fault && (codeOf(fault) === 'claim.gap' || (fault.kind === 'rejected' && fault.isGap));
-  if (isGap || checked.gaps.length > 0) {
+  if ((fault && isForbiddenGap(fault)) || checked.gaps.length > 0) {
     return 'it cannot continue a chain with gaps, so write out the links that are left out';
   }
   const isAboutStep = /^(link\.|execution\.|claim\.start)/.test(firstCodeOf(checked));

@@ -40,7 +40,7 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   /** The verdict is about this question, even if the chain has a weaker model or problem. */
   readonly question?: ProblemQuestion | undefined;
   readonly statements?: StatementsSummary | undefined;
-  /** Whether open goals follow the verdict, which then does not mention other problems. */
+  /** Whether open goals follow the verdict, which then mentions no problem but consensus. */
   readonly hasGoals?: boolean;
 };
 
@@ -70,7 +70,7 @@ export function conclusion(
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
     return [`${subject} ${ends}.`, capitalize(impossibility(askedModel(proven)))];
   }
-  if (!shard && !proven.hasGoals && needsStandardValidity(proven))
+  if (!shard && needsStandardValidity(proven))
     return [`${length} ${ends}, with failures at an end.`, `It ${NEEDS_STANDARD_VALIDITY}.`];
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven, first)];

@@ -40,11 +40,17 @@ describe('the open goals', () => {
       const { stdout, stderr } = await sameview('check -', { stdin });
       expect(stdout).toContain('Open goals');
       expect(stderr).toContain('claim.unproven');
-      expect(stdout + stderr).not.toMatch(remark);
+
+      const hasAllOnes = /^\S+ 111 /.test(lines[end - 1] ?? '');
+      const remarks = stdout.split('\n').filter((line) => remark.test(line));
+      const isProof = expect.stringContaining('proves the bound under standard validity');
+      expect(remarks).toEqual(hasAllOnes ? [isProof] : []);
+      expect(stderr).not.toMatch(/--problem|--claim/);
     }
 
     const stdin = lines.slice(0, -1).join('\n');
-    expect((await sameview('check - --claim bound', { stdin })).stdout).not.toMatch(remark);
+    const { stdout } = await sameview('check - --claim bound', { stdin });
+    expect(stdout).toMatch(/proves the bound under standard validity.*Open goals/s);
     expect((await sameview('check - --hints few', { stdin })).stdout).toMatch(remark);
     expect((await sameview('check - --json', { stdin })).stdout).toContain('standard validity');
   });

@@ -73,7 +73,11 @@ function resultOf(checked: CheckedChain): object {
   if (status !== 'rejected') {
     return { status, gaps: gaps.length, verdict: 'verdict' in checked && checked.verdict };
   }
-  const faults = explainFaults(checked.faulty, requirements, 'all');
+  // The words for the ends of a chain do depend on its direction.
+  const faults = explainFaults(checked.faulty, requirements, 'all').map((diagnostic) => {
+    const { code, at } = diagnostic;
+    return code === 'claim.start' || code === 'claim.end' ? { code, at } : diagnostic;
+  });
   return { status, gaps: gaps.length, ...checked.faulty, faults };
 }
 
@@ -136,9 +140,37 @@ test('statements that run backwards are verified for a range of sizes', async ()
   expect((await sameview('verify - -n 2..5 -f 0', { stdin })).exit).toBe(0);
 });
 
-test('verify rejects an unfinished chain for its start, and says how to go on', async () => {
-  const { stdout } = await sameview('verify -', { stdin: textOf(MODEL, LINES.slice(0, 6)) });
-  expect(stdout).toMatch(/claim\.start.*a finished chain from all 1 to all 0 also proves/s);
+test.each([
+  ['verify -', LINES.slice(0, 4), 'ends at 110 p2@1 on line 6, not at α^0 = 000'],
+  ['verify - --hints few', LINES.slice(0, 4), 'ends at 110 p2@1 on line 6'],
+  ['verify -', [...LINES.slice(0, 2), '≈ 000'], 'has a gap on line 5'],
+  ['check - --claim bound --allow-gaps', ['111', '≈ 000'], 'has a gap on line 4'],
+  ['verify -', [...LINES.slice(0, 2), '~ 000'], 'has an error on line 5: link 2'],
+  ['verify -', [...LINES.slice(0, 2), '~ 0?1'], 'has an error on line 5'],
+])(
+  '%s tells a chain from all 1 what it lacks, under the code for its start',
+  async (line, lines, words) => {
+    const { exit, stdout } = await sameview(line, { stdin: textOf(MODEL, lines) });
+    expect(exit).toBe(1);
+    expect(stdout).toContain(`<stdin>:3:1: claim.start: the chain from all 1 ${words}`);
+  },
+);
+
+test('--all never asks a chain from all 1 to end at all 1', async () => {
+  const stdin = textOf(MODEL, LINES.slice(0, 4));
+  const { stdout } = await sameview('check - --claim bound --all', { stdin });
+  expect(stdout).toContain('claim.end: the chain from all 1 ends at 110 p2@1');
+  expect(stdout).not.toContain('α^3');
+});
+
+test('a chain from all 1 is told if it is a proof under standard validity', async () => {
+  const verify = (lines: readonly string[]) =>
+    sameview('verify -', { stdin: textOf(MODEL, lines) });
+  expect((await verify(LINES.slice(0, -1))).stdout).toContain('proves the bound under standard');
+  expect((await verify(LINES.slice(0, 2))).stdout).not.toContain('standard validity');
+  expect((await verify(LINES.slice(0, -1).toSpliced(2, 5))).stdout).not.toContain(
+    'standard validity',
+  );
 });
 
 test('steps after the end of the proof can be removed', async () => {

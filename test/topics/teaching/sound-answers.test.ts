@@ -47,7 +47,6 @@ test.each([
   ['', 0],
   ['--claim bound', 1],
 ])('check %s explains a chain that needs standard validity', async (option, exit) => {
-  // A file would get its open goals instead.
   const checked = await sameview(`check '${EXECUTIONS.slice(0, -2).join(' ~ ')}' -f 1 ${option}`);
   expect(checked).toMatchObject({
     exit,

@@ -1,0 +1,97 @@
+import type { ChainAdvice } from '../../proof/advice/advise.js';
+import { checkAgain } from '../../proof/advice/pieces.js';
+import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
+import { isForbiddenGap, positionOf, underlyingFault } from '../../proof/faults/faults.js';
+import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';
+import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
+import type { VerdictSettings } from './request.js';
+import type { Requirement } from './requirement.js';
+
+/* Rejections in which nothing that the author wrote is false, whatever their code suggests. */
+
+/** A chain's first error, and the verdict's summary of it if the usual one would mislead. */
+export interface Blame {
+  readonly diagnostic: Diagnostic;
+  readonly summary?: string;
+}
+
+/** Calls a chain with a forbidden gap unfinished, unless that gap is known to be false. */
+export async function blameGap(
+  { shown, isInPieces, hasCause }: ChainAdvice,
+  diagnostic: Diagnostic,
+  { isWholeBound }: Requirement,
+  { hints }: VerdictSettings,
+): Promise<Blame | undefined> {
+  const fault = underlyingFault(shown.faulty.faults[0]);
+  if (!isForbiddenGap(fault) || isInPieces) {
+    return undefined;
+  }
+
+  const gap = hints === 'all' ? await decidedGapAt(shown, positionOf(fault)) : undefined;
+  if (gap?.noChain?.code === 'chain.not-connected') {
+    return undefined;
+  }
+
+  const summary = 'the proof is unfinished, because it has a gap';
+  const isTrue = gap !== undefined && gap.noChain === undefined;
+  // `check` forbids gaps only where someone may be grading, so it does not give the answer away.
+  if (!isTrue || !isWholeBound || hasCause || diagnostic.fix) {
+    return { diagnostic, summary };
+  }
+
+  const hint =
+    'links connect the two sides of this gap, but a finished proof must list them; ' +
+    'write them out, or let "sameview expand" fill them in';
+  return { diagnostic: { ...diagnostic, hint }, summary };
+}
+
+/** Checks the text as a sketch, and returns what is then known about one of its gaps. */
+async function decidedGapAt(
+  { source }: RejectedChain,
+  at: Position | undefined,
+): Promise<DecidedGap | undefined> {
+  if (source === undefined || at === undefined) {
+    return undefined;
+  }
+
+  const requirements = { ...source.options.requirements, claim: undefined };
+  const { gaps } = await checkAgain(source, { requirements, gaps: 'decide', all: false });
+  const instances = gaps.filter((gap) => gap.at.line === at.line && gap.at.column === at.column);
+  return instances.find((gap) => gap.noChain) ?? instances[0];
+}
+
+/** Blames a range of sizes if the chain's executions have the inputs for one other size. */
+export async function blameFixedSize(
+  { shown, diagnostics: [diagnostic] }: ChainAdvice,
+  { replacedProcesses }: Requirement,
+): Promise<Blame | undefined> {
+  const { source } = shown;
+  const size = misfitLengthIn(shown);
+  if (replacedProcesses === undefined || source === undefined || size === undefined) {
+    return undefined;
+  }
+
+  // Inputs such as 0^{n-1} have the wrong length for every size.
+  const { model } = source.options.requirements ?? {};
+  const requirements = { model: model && { ...model, n: size } };
+  const atOwnSize = await checkAgain(source, { requirements, processes: size, gaps: 'reject' });
+  if (atOwnSize.model === undefined || misfitLengthIn(atOwnSize) !== undefined) {
+    return undefined;
+  }
+
+  const message = `this chain is only for n=${size}, but the range includes n=${replacedProcesses}`;
+  const hint =
+    `use -n ${size} for the file as it is, or write its executions in terms of n, ` +
+    'as in 0^n or α^n';
+  return { diagnostic: { ...diagnostic, message, hint }, summary: 'the chain is for another size' };
+}
+
+/** The number of inputs in the first invalid execution, if that number is what is wrong. */
+function misfitLengthIn(checked: CheckedChain): number | undefined {
+  const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
+  if (fault === undefined || fault.kind === 'demand') {
+    return undefined;
+  }
+  const cause = fault.kind === 'rejected' ? fault.rejected.fault : fault.cause?.fault;
+  return cause?.code === 'execution.inputs-length' ? cause.found : undefined;
+}

@@ -1,0 +1,60 @@
+import { forcedValue } from '../../kernel/chain/problem.js';
+import { type Model, modelFault } from '../../kernel/model/model.js';
+import type { RejectedChain } from '../../proof/check/checked-chain.js';
+import type { ChainFault } from '../../proof/faults/faults.js';
+import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
+
+const PROVES_STANDARD_BOUND = `the chain ${NEEDS_STANDARD_VALIDITY}`;
+
+const ALLOWS_END =
+  'under standard validity (--problem consensus), either end may be any execution whose inputs ' +
+  'are all equal';
+
+/**
+ * Returns a hint if a rejected end would be valid under standard validity.
+ * @param isBrief whether to mention it only for a chain that is then a proof
+ */
+export function validityHint(
+  { model, faulty, gaps }: RejectedChain,
+  { isBrief }: { readonly isBrief: boolean },
+): string | undefined {
+  const [fault] = faulty.faults;
+  if (fault.kind !== 'rejected' || model === undefined || model.problem || whyNoProof(model)) {
+    return undefined;
+  }
+
+  const standard = { ...model, problem: { validity: 'unanimous' } } as const;
+  if (modelFault(standard)) {
+    return undefined;
+  }
+
+  const end = endUnder(standard, fault);
+  if (end === 'last' && gaps.length === 0) {
+    return PROVES_STANDARD_BOUND;
+  }
+  return end && !isBrief ? ALLOWS_END : undefined;
+}
+
+/** Which end of the chain a fault rejects, if that end is valid in another model. */
+function endUnder(
+  model: Model,
+  { rejected, backwards }: Extract<ChainFault, { readonly kind: 'rejected' }>,
+): 'first' | 'last' | undefined {
+  if (backwards) {
+    const unmet = backwards.kind === 'demand' ? backwards.fault : undefined;
+    return unmet?.code === 'claim.end' && forcedValue(model, unmet.found) === 0
+      ? 'last'
+      : undefined;
+  }
+
+  const { fault, execution } = rejected;
+  if (execution === undefined || !fault.code.startsWith('claim.')) {
+    return undefined;
+  }
+  const forced = forcedValue(model, execution);
+  if (fault.code === 'claim.end') {
+    return forced === 1 ? 'last' : undefined;
+  }
+  return forced === undefined ? undefined : 'first';
+}
