@@ -34,7 +34,7 @@ export async function positionalSizesHint(
 /** A longer number, or one that starts with 0, is more likely the inputs of an execution. */
 const NUMBER = /^[1-9]?\d$/;
 
-/** `explain -n 3 -f 1` asks for the argument behind the bound, which `check --why` prints. */
+/** `explain -n 3 -f 1` asks why the bound holds, which `check --why` prints. */
 export async function explainSizesHint(
   command: CommandUnknownOpts,
   typed: string,
@@ -49,7 +49,7 @@ export async function explainSizesHint(
   const isComplete = hasBothSizes && (await dryRun(own))?.length === 0;
   const words = isComplete ? own : ['check', '-n', '3', '-f', '1', '--why'];
   return (
-    'explain takes a diagnostic code; for the argument behind the bound, run: ' +
+    'explain takes a diagnostic code; to see why the bound holds, run: ' +
     commandLine({ argv: words, shell })
   );
 }

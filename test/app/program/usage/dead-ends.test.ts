@@ -1,5 +1,15 @@
-import { expect, test } from 'vitest';
-import { sameview } from '../../../../src/app/cli/index.js';
+import { beforeEach, expect, test } from 'vitest';
+import { sharedFolder } from '../../../folder.js';
+import { sameview } from '../../cli/sameview.js';
+
+const folder = sharedFolder();
+
+// The project's own folder has scenarios.
+beforeEach(() => {
+  const before = process.cwd();
+  process.chdir(folder);
+  return () => process.chdir(before);
+});
 
 test.each([
   ['generate 3 1', '"sameview generate -n 3 -f 1"'],
@@ -9,7 +19,7 @@ test.each([
   ['generate 3 -n 3 -f 1', 'generate --help'],
   ['explain -n 4 -f 2', 'run: sameview check -n 4 -f 2 --why'],
   ['explain -n 4', 'run: sameview check -n 3 -f 1 --why'],
-  ['check scenarios/', 'run: sameview scenarios'],
+  ['check scenarios/', 'that come with sameview, run: sameview scenarios'],
   ['verify k.simplices --agreement 2', 'leave out --agreement'],
   ['check -n 5 -f 2 --agreement 2', '"sameview generate -n 5 -f 2 --agreement 2"'],
 ])('"%s" gets a hint that leads on', async (line, hint) => {
@@ -18,5 +28,6 @@ test.each([
 });
 
 test('a missing file in a folder of scenarios is only a missing file', async () => {
-  expect((await sameview('check scenarios/a.chain')).stderr).not.toContain('hint');
+  const { stderr } = await sameview('check scenarios/a.chain');
+  expect(stderr).toMatch(/no such file or folder\n$/);
 });
