@@ -1,7 +1,12 @@
 import { basename, dirname, extname, join } from 'node:path';
-import { findDeclaration, indexOfJsonProof } from '../../../support/input/declaration.js';
+import {
+  type Declaration,
+  findDeclaration,
+  indexOfJsonProof,
+} from '../../../support/input/declaration.js';
 import { isUtf32, utf16Of } from '../../../support/input/encoding.js';
 import { declaresProof } from '../../../support/input/format.js';
+import type { Chunks } from '../../../support/input/input.js';
 import type { Context } from '../host/context.js';
 import { type Files, isSystemError } from '../host/files.js';
 import { performEach } from '../host/perform.js';
@@ -89,17 +94,9 @@ async function kindOf(files: Files, file: WalkedFile, depth: SearchDepth): Promi
 
 async function kindByContents(files: Files, path: string, depth: SearchDepth): Promise<FileKind> {
   const survey = new TextSurvey();
-  async function* chunks(): AsyncGenerator<Uint8Array> {
-    for await (const chunk of files.read(path, true)) {
-      survey.add(chunk);
-      yield chunk;
-      if (depth === 'start') {
-        return;
-      }
-    }
-  }
+  const search = depth === 'start' ? searchStart : searchWholeFile;
+  const declaration = await search(files.read(path, true), survey);
 
-  const declaration = await findDeclaration(chunks());
   if (declaresProof(declaration)) {
     return declaration?.isQuoted && !mayHaveTitle(path) ? 'quotation' : 'proof';
   }
@@ -110,6 +107,29 @@ async function kindByContents(files: Files, path: string, depth: SearchDepth): P
     return 'binary';
   }
   return survey.hasJsonProof && declaration === undefined ? 'quotation' : 'text';
+}
+
+function searchWholeFile(chunks: Chunks, survey: TextSurvey): Promise<Declaration | undefined> {
+  async function* surveyed(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      survey.add(chunk);
+      yield chunk;
+    }
+  }
+  return findDeclaration(surveyed());
+}
+
+/** As many bytes as Git inspects to tell text from binary data. */
+const START_BYTES = 8000;
+
+async function searchStart(chunks: Chunks, survey: TextSurvey): Promise<Declaration | undefined> {
+  for await (const chunk of chunks) {
+    const start = chunk.subarray(0, START_BYTES);
+    const text = survey.add(start);
+    // The search for a declaration costs more than reading the file, and most files have none.
+    return /sameview/i.test(text) ? await findDeclaration([start]) : undefined;
+  }
+  return undefined;
 }
 
 /** Enough characters to hold a JSON field that a chunk has cut in two. */
@@ -124,7 +144,8 @@ class TextSurvey {
   #encoding: string | undefined;
   #tail = '';
 
-  add(chunk: Uint8Array): void {
+  /** Inspects the next chunk, and returns its text. */
+  add(chunk: Uint8Array): string {
     const isFirst = this.#encoding === undefined;
     this.#encoding ??= utf16Of(chunk) ?? 'utf-8';
     const text = this.#tail + new TextDecoder(this.#encoding).decode(chunk);
@@ -135,6 +156,7 @@ class TextSurvey {
       this.isBinary = text.includes('\0');
     }
     this.hasJsonProof ||= indexOfJsonProof(text) >= 0;
+    return text;
   }
 }
 
