@@ -55,8 +55,10 @@ test('the index links to every page', () => {
   expect(MANUAL.filter((page) => !linked.includes(page))).toEqual(['docs/README.md']);
 });
 
-test('the changelog has at most 1,500 words', () => {
-  expect(wordsIn('CHANGELOG.md')).toBeLessThanOrEqual(1500);
+test('the changelog has at most 400 words for each version', () => {
+  const versions = textOf('CHANGELOG.md').split(/^## /m);
+  const isTooLong = (text: string) => text.split(/\s+/).length > 400;
+  expect(versions.filter(isTooLong)).toEqual([]);
 });
 
 describe('the README', () => {

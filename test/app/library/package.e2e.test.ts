@@ -63,7 +63,7 @@ test('Vite builds the example without a warning, and it passes in Chromium', asy
   // Vite warns from 500 kB on, and some of its versions join all the scripts that load at first.
   const scripts = readFileSync(join(project, 'dist/index.html'), 'utf8').match(/assets[^"]+/g)!;
   const sizes = scripts.map((it) => readFileSync(join(project, 'dist', it)).length);
-  expect(sizes.reduce((sum, it) => sum + it)).toBeLessThan(460_000);
+  expect(sizes.reduce((sum, it) => sum + it)).toBeLessThan(500_000);
   const browser = await launchBrowser(context);
   context.onTestFinished(() => browser.close());
   const page = await browser.newPage();

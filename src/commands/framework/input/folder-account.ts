@@ -19,7 +19,7 @@ export interface FolderFile extends WalkedFile {
   readonly backupOf?: string;
 }
 
-export type FileKind =
+type FileKind =
   /** A file that has the name of a proof, or declares the format of one. */
   | 'proof'
   /** A document, such as a README, that contains a proof. */
