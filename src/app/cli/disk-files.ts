@@ -17,6 +17,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { CommandError } from '../../commands/framework/command-error.js';
 import {
+  type Access,
   type Files,
   type FolderEntry,
   type ResultFile,
@@ -37,6 +38,11 @@ const TEMPORARY_PREFIX = '.sameview-';
 
 /** The user ID with which `chown` changes only the group. */
 const SAME_OWNER = -1;
+
+interface WriteOptions extends Access {
+  /** Replaces the rename of the complete file, and can still throw. */
+  readonly publish?: Publish;
+}
 
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
 export class DiskFiles implements Files {
@@ -78,14 +84,14 @@ export class DiskFiles implements Files {
 
   /**
    * Writes to a temporary file in the same folder, and renames it when complete. Devices and pipes
-   * are written directly. `publish` replaces the rename, and can still throw.
+   * are written directly.
    */
   async write(
     path: string,
     produce: (sink: Sink) => Promise<void>,
-    publish: Publish = rename,
+    options: WriteOptions = {},
   ): Promise<void> {
-    const target = await this.#open(path, publish);
+    const target = await this.#open(path, options);
     try {
       await produce(target);
       await target.finish();
@@ -116,11 +122,11 @@ export class DiskFiles implements Files {
       }
       await rename(temporary, destination);
     };
-    await this.write(path, (sink) => sink.write(edited), publish);
+    await this.write(path, (sink) => sink.write(edited), { publish });
   }
 
-  async assertWritable(path: string): Promise<void> {
-    await this.#writable(path);
+  async assertWritable(path: string, access?: Access): Promise<void> {
+    await this.#writable(path, access);
   }
 
   /** A file that is replaced frees no space, because it stays until the new one is complete. */
@@ -135,18 +141,23 @@ export class DiskFiles implements Files {
     await this.#protect(source);
   }
 
-  async makeFolder(path: string): Promise<void> {
+  async makeFolder(path: string, { like }: Access = {}): Promise<void> {
     await assertMayWrite(this.io, path);
-    await mkdir(path, { recursive: true }).catch((error: unknown) => {
+    try {
+      await mkdir(path, { recursive: true });
+      if (like !== undefined) {
+        await copyAccess(await stat(like), path);
+      }
+    } catch (error) {
       throw unwritable(path, reasonOf(error));
-    });
+    }
   }
 
   async resultFile(path: string): Promise<ResultFile> {
     const file =
       this.#results.get(path) ??
       (await GuardedResultFile.open(path, this.isForced, (text, publish) =>
-        this.write(path, (sink) => sink.write(text), publish),
+        this.write(path, (sink) => sink.write(text), { publish }),
       ));
     this.#results.set(path, file);
     return file;
@@ -157,8 +168,8 @@ export class DiskFiles implements Files {
     if (file?.isFile()) this.#inputs.add(identityOf(file));
   }
 
-  async #open(path: string, publish: Publish): Promise<Target> {
-    const existing = await this.#writable(path);
+  async #open(path: string, { like, publish = rename }: WriteOptions): Promise<Target> {
+    const existing = await this.#writable(path, { like });
     if (existing !== undefined && !existing.isFile())
       return openTarget(path, path, 'w', async () => undefined);
     const destination = existing === undefined ? path : await realpath(path);
@@ -167,14 +178,15 @@ export class DiskFiles implements Files {
     return lazyTarget(this.io, () =>
       openTarget(path, temporary, 'wx', async (isComplete) => {
         if (!isComplete) return rm(temporary, { force: true });
-        if (existing !== undefined) await copyAccess(existing, temporary);
+        const model = like === undefined ? existing : await stat(like).catch(() => existing);
+        if (model !== undefined) await copyAccess(model, temporary);
         await publish(temporary, destination);
       }),
     );
   }
 
   /** Checks that a file may be written, and returns its status if it exists. */
-  async #writable(path: string): Promise<Stats | undefined> {
+  async #writable(path: string, { like }: Access = {}): Promise<Stats | undefined> {
     await assertMayWrite(this.io, path);
     const existing = await stat(path).catch(() => undefined);
     if (existing?.isDirectory()) throw unwritable(path, 'it is a folder');
@@ -182,7 +194,9 @@ export class DiskFiles implements Files {
     await access(dirname(path), constants.W_OK).catch((error: unknown) => {
       throw unwritable(path, reasonOf(error));
     });
-    const reason = existing && !this.isForced ? this.#protectionOf(existing) : undefined;
+    // A file that takes its permissions from another one is not read-only by the user's choice.
+    const isProtected = existing && !this.isForced && like === undefined;
+    const reason = isProtected ? this.#protectionOf(existing) : undefined;
     if (reason !== undefined) throw unwritable(path, reason, 'use --force to overwrite it');
     return existing;
   }

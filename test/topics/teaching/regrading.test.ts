@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 import { slowTest } from '../../law.js';
-import { type FileTree, graded } from './graded.js';
+import { type FileTree, graded, withoutCopies } from './graded.js';
 
 const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
 const WRONG = PROOF.replace('~p1 000', '~p2 000');
@@ -32,7 +32,7 @@ test('a late answer is graded, and its old 0 is not taken for an edit', async ()
   const { written } = await graded(early, PLAIN);
   const late = await graded({ ...early, ...written, 'in/Bob/proof.chain': PROOF }, IN_PLACE);
   expect(late.points).toEqual({ Ada: [4], Bob: [4] });
-  expect(Object.keys(late.written)).toEqual(['g.csv', '.g.csv.computed']);
+  expect(withoutCopies(late.written)).toEqual(['g.csv', '.g.csv.computed']);
 });
 
 slowTest.each([PLAIN, IN_PLACE])(
@@ -101,18 +101,21 @@ slowTest('a cell beyond the last header is kept', async () => {
   expect((await graded({ ...edited, 'g.csv': table }, IN_PLACE)).text('g.csv')).toContain('see me');
 });
 
-slowTest('JSON replaces a table only after a backup, and other JSON without one', async () => {
-  const edited = await editedClass();
-  const first = await graded(edited, `${PLAIN} --format json`);
-  expect(first.text('g.csv.bak')).toBe(edited['g.csv']);
+slowTest(
+  'JSON replaces a table only after a backup, and other JSON without a visible one',
+  async () => {
+    const edited = await editedClass();
+    const first = await graded(edited, `${PLAIN} --format json`);
+    expect(first.text('g.csv.bak')).toBe(edited['g.csv']);
 
-  const files = { ...edited, ...first.written };
-  const second = await graded(files, `${PLAIN} --format json`);
-  expect(Object.keys(second.written)).toEqual(['g.csv']);
-  const restored = await graded(files, 'grade hw.json in --roster r.csv --overrides g.csv.bak');
-  expect(restored.points['Bob']).toEqual([3]);
-  expect(restored.stdout).not.toContain('out of date');
-});
+    const files = { ...edited, ...first.written };
+    const second = await graded(files, `${PLAIN} --format json`);
+    expect(withoutCopies(second.written)).toEqual(['g.csv']);
+    const restored = await graded(files, 'grade hw.json in --roster r.csv --overrides g.csv.bak');
+    expect(restored.points['Bob']).toEqual([3]);
+    expect(restored.stdout).not.toContain('out of date');
+  },
+);
 
 slowTest.each(['--format csv', '--reporter junit'])(
   'with %s, the edits that are kept are listed on standard error',

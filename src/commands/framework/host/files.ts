@@ -23,18 +23,24 @@ export interface Files {
   read(path: string, reusesBuffer?: boolean): Chunks;
   readWhole(path: string): Promise<Uint8Array>;
   /** The file appears only after `produce` has written all of it. */
-  write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;
+  write(path: string, produce: (sink: Sink) => Promise<void>, access?: Access): Promise<void>;
   /** Edits an input in one step. It fails if the file no longer holds the `original` bytes. */
   replace(path: string, original: Uint8Array, edited: Uint8Array): Promise<void>;
   /** Fails early, before a long task, if its output file cannot be written. */
-  assertWritable(path: string): Promise<void>;
+  assertWritable(path: string, access?: Access): Promise<void>;
   /** The number of bytes that a new file could hold. Undefined if unknown, or for a device. */
   freeSpace?(path: string): Promise<bigint | undefined>;
   /** Rejects user code that may not run. `source` is the file or package in `reference`. */
   assertRunnable(reference: string, source: string): Promise<void>;
-  makeFolder(path: string): Promise<void>;
+  makeFolder(path: string, access?: Access): Promise<void>;
   /** Opens a result file. What other commands write to it after the first call is protected. */
   resultFile(path: string): Promise<ResultFile>;
+}
+
+/** Who may use a new file or folder. Without it, a file keeps the permissions that it had. */
+export interface Access {
+  /** The existing file or folder whose permissions, group and owner it gets. */
+  readonly like?: string | undefined;
 }
 
 export interface FolderEntry {

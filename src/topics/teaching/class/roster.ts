@@ -14,6 +14,7 @@ import {
 import type { Student } from './student.js';
 import {
   cellOf,
+  dialectFor,
   MAX_STUDENTS,
   rowFault,
   type SavedRow,
@@ -105,7 +106,10 @@ export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): s
     it.logins?.join(' ') ?? '',
     ...(hasAccounts ? [it.account ?? ''] : []),
   ]);
-  return spreadsheet([hasAccounts ? [...header, 'canvas id'] : header, ...rows], decimalSign);
+  return spreadsheet(
+    [hasAccounts ? [...header, 'canvas id'] : header, ...rows],
+    dialectFor(decimalSign),
+  );
 }
 
 /** What each column header means, in any language. Keys are normalised by `keyOf`. */
@@ -210,14 +214,21 @@ function firstFault(
     // Spreadsheets round long numbers, as in 1.23E+11.
     if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
       return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
-    const key = JSON.stringify([name, participant ?? account ?? number ?? logins?.[0]]);
+    const identifier = participant ?? account ?? number ?? logins?.[0];
+    const key = JSON.stringify([name, identifier]);
     if (lines.has(key))
       return rowFault(
         row,
         `${quote(name)} also appears on line ${lines.get(key)}`,
-        'add a "number" column to distinguish students with the same name',
+        repeatedRowHint(identifier),
       );
     lines.set(key, row.line);
   }
   return undefined;
+}
+
+function repeatedRowHint(identifier: string | undefined): string {
+  return identifier === undefined
+    ? 'delete the row, or add a "number" column if these are two students with the same name'
+    : 'delete one of the two rows, or correct its identifier';
 }

@@ -1,7 +1,7 @@
 import { type Invalid, invalid } from '../../../support/input/diagnostic.js';
 import { withoutWrappers } from '../../../support/input/pasted-text.js';
 import { Reading } from '../../../support/input/reading.js';
-import { withoutFormulas } from '../../../support/text/escape.js';
+import { type CsvCell, withoutFormulas } from '../../../support/text/escape.js';
 import { decodeSavedText, notText } from './decode-text.js';
 
 /** A CSV file, without its empty rows. */
@@ -93,14 +93,26 @@ export function tableFile(rows: readonly (readonly string[])[], separator: strin
   return `\ufeff${rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('')}`;
 }
 
-/** Formats a table for Excel in a locale with this decimal separator. No cell becomes a formula. */
+/** How a spreadsheet writes CSV, which depends on its locale. */
+export interface Dialect {
+  readonly separator: string;
+  readonly decimalSign: string;
+}
+
+/** Returns the dialect of Excel in a locale with this decimal sign. */
+export function dialectFor(decimalSign: string): Dialect {
+  return { separator: decimalSign === ',' ? ';' : ',', decimalSign };
+}
+
+/** Formats a table for a spreadsheet. No cell becomes a formula. */
 export function spreadsheet(
-  rows: readonly (readonly (string | number)[])[],
-  decimalSign: string,
+  rows: readonly (readonly CsvCell[])[],
+  { separator, decimalSign }: Dialect,
 ): string {
-  const separator = decimalSign === ',' ? ';' : ',';
-  const cell = (it: string | number) =>
-    typeof it === 'number' ? String(it).replace('.', decimalSign) : withoutFormulas(it, separator);
+  const cell = (value: CsvCell): string =>
+    typeof value === 'number'
+      ? String(value).replace('.', decimalSign)
+      : withoutFormulas(value, separator);
   return tableFile(
     rows.map((row) => row.map(cell)),
     separator,

@@ -1,5 +1,10 @@
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
-import { escapeMarkdown, escapeXml, visible } from '../../../support/text/escape.js';
+import {
+  escapeMarkdown,
+  escapeXml,
+  visible,
+  withoutFormatCharacters,
+} from '../../../support/text/escape.js';
 import type { Assignment } from '../grading/assignment.js';
 import {
   diagnosticsFor,
@@ -109,14 +114,14 @@ export function firstErrors(assignment: Assignment, { grades }: StudentGrades): 
 type FeedbackSetting = Assignment & { readonly isBrief?: true };
 
 function blocksOf(assignment: FeedbackSetting, studentGrades: StudentGrades): readonly Block[] {
-  const { earned, changed } = assignment.texts.feedback;
-  const { total, comment = '' } = studentGrades.override ?? {};
+  const { earned, changed, carriedOver } = assignment.texts.feedback;
+  const { total, mayBeOldTotal, comment = '' } = studentGrades.override ?? {};
   const toReview = gradesToReview(studentGrades);
   return [
     ...paragraphs(
       earned(totalOf(studentGrades), maxPoints(assignment)),
-      total !== undefined && changed,
-      ...comment.split('\n'),
+      total !== undefined && (mayBeOldTotal ? carriedOver : changed),
+      ...withoutFormatCharacters(comment).split('\n'),
     ),
     ...studentGrades.grades.flatMap((it) => section(it, assignment, toReview.includes(it))),
   ];
@@ -142,7 +147,7 @@ function section(
       grade.lacksOnlyWitnesses && words.lacksWitnesses,
       status === 'wrong' && scoreReason(grade, assignment),
       needsReview && words.open,
-      override !== undefined && words.changed,
+      override !== undefined && (grade.mayBeOldScore ? words.carriedOver : words.changed),
       notes.length > 0 && `${words.note}: ${notes.join('; ')}`,
     ),
     ...(assignment.isBrief || assignment.hints === 'none' ? [] : testReports(grade, assignment)),

@@ -1,7 +1,14 @@
-import { csvRow } from '../../../support/text/escape.js';
+import { type CsvCell, csvRow, withoutFormatCharacters } from '../../../support/text/escape.js';
 import type { Student } from '../class/student.js';
-import { spreadsheet } from '../class/table.js';
-import { type Gradebook, maxPoints, pointsOf, totalOf } from '../grading/grade.js';
+import { dialectFor, spreadsheet } from '../class/table.js';
+import type { Assignment } from '../grading/assignment.js';
+import {
+  type Gradebook,
+  maxPoints,
+  pointsOf,
+  type StudentGrades,
+  totalOf,
+} from '../grading/grade.js';
 import { firstErrors, linesHtml } from './feedback.js';
 import { computedCellOf, formatComputedCell } from './regrade/computed-cell.js';
 
@@ -20,48 +27,66 @@ export const COMPUTED_COLUMN = 'Computed (do not edit)';
 
 /** The gradebook for scripts and for Moodle, which expects HTML comments. One row per student. */
 export function gradebookCsv(book: Gradebook): string {
-  return rowsOf(book, book.ownColumns !== undefined, linesHtml)
-    .map(csvRow)
-    .join('');
+  const hasComputedColumn = book.ownColumns !== undefined;
+  return rowsOf(book, { hasComputedColumn, isForMoodle: true }).map(csvRow).join('');
 }
 
 /** The gradebook for spreadsheet users. */
-export function gradebookSpreadsheet(book: Gradebook): string {
-  const rows = rowsOf(book, true, (it) => it);
-  return spreadsheet(rows, book.assignment.texts.decimalSign);
+export function gradebookSpreadsheet(
+  book: Gradebook,
+  dialect = dialectFor(book.assignment.texts.decimalSign),
+): string {
+  return spreadsheet(rowsOf(book, { hasComputedColumn: true, isForMoodle: false }), dialect);
 }
 
-/**
- * The header and a row per student. `ownColumns` are those that the instructor added. `forMoodle`
- * formats the comment for a student with a Moodle ID (`participant`).
- */
+interface TableLayout {
+  readonly hasComputedColumn: boolean;
+  /** Whether the comment is HTML for each student who has a Moodle ID. */
+  readonly isForMoodle: boolean;
+}
+
+/** The header and a row per student. `ownColumns` are those that the instructor added. */
 function rowsOf(
   { assignment, students, ownColumns = [] }: Gradebook,
-  hasComputedColumn: boolean,
-  forMoodle: (comment: string) => string,
-) {
-  const parts = assignment.parts.map((it) => it.name);
+  { hasComputedColumn, isForMoodle }: TableLayout,
+): readonly (readonly CsvCell[])[] {
+  const parts = assignment.parts.map(({ name }) => name);
   const header = [
     ...Object.values(HEADERS),
     ...parts,
     ...(hasComputedColumn ? [COMPUTED_COLUMN] : []),
-    ...ownColumns,
+    ...ownColumns.map((typed) => ({ typed })),
   ];
-  const rows = students.map((it) => {
-    const comment = it.override?.comment ?? firstErrors(assignment, it);
+
+  const rows = students.map((grades) => {
+    const { student, override } = grades;
+    const isHtml = isForMoodle && Boolean(student.participant);
     return [
-      identifierOf(it.student),
-      it.student.name,
-      totalOf(it) ?? '',
+      identifierOf(student),
+      student.name,
+      totalOf(grades) ?? '',
       maxPoints(assignment),
       '',
-      it.student.participant ? forMoodle(comment) : comment,
-      ...parts.map((_, i) => pointsOf(it.grades[i]!) ?? ''),
-      ...(hasComputedColumn ? [formatComputedCell(computedCellOf(assignment, it))] : []),
-      ...ownColumns.map((_, i) => it.override?.cells[i] ?? ''),
+      commentCell(assignment, grades, { isHtml }),
+      ...parts.map((_, index) => pointsOf(grades.grades[index]!) ?? ''),
+      ...(hasComputedColumn ? [formatComputedCell(computedCellOf(assignment, grades))] : []),
+      ...ownColumns.map((_, index) => ({ typed: override?.cells[index] ?? '' })),
     ];
   });
   return [header, ...rows];
+}
+
+function commentCell(
+  assignment: Assignment,
+  grades: StudentGrades,
+  { isHtml }: { readonly isHtml: boolean },
+): CsvCell {
+  const typed = grades.override?.comment;
+  if (typed !== undefined) {
+    return isHtml ? linesHtml(withoutFormatCharacters(typed)) : { typed };
+  }
+  const computed = firstErrors(assignment, grades);
+  return isHtml ? linesHtml(computed) : computed;
 }
 
 export function identifierOf({ participant, account, number, logins }: Student): string {

@@ -238,8 +238,12 @@ function truncateName(name: string): string {
 function findingOf(student: Student, grade: Grade, folder: string, hints: FeedbackHints): Finding {
   const { part, file, proven = ['Every line is correct.'], override } = grade;
   const source = join(folder, file ?? `${student.name}/${part?.name}`);
-  if (part && override === part.points)
-    return { source, verdict: 'set', conclusion: 'The instructor awarded full points.' };
+  if (part && override === part.points) {
+    const conclusion = grade.mayBeOldScore
+      ? 'Full points were taken from the grade table.'
+      : 'The instructor awarded full points.';
+    return { source, verdict: 'set', conclusion };
+  }
   const [diagnostic] = diagnosticsFor(grade, hints);
   return diagnostic ? { source, diagnostic } : { source, conclusion: proven.join(' ') };
 }

@@ -1,3 +1,4 @@
+import { quote } from '../../../support/text/json.js';
 import { cellOf, type SavedTable } from '../class/table.js';
 import { pointsIn } from '../points.js';
 import type { PlatformGradebook } from './platform-gradebook.js';
@@ -63,6 +64,20 @@ export function replacedGrades(
   earlier: Pick<SavedTable, 'rows'>,
 ): readonly string[] {
   return changesFrom({ ...sheet, feedbackColumn: undefined }, rows, earlier);
+}
+
+/** Quotes each comment of the export that `rows` replace. */
+export function replacedComments(sheet: PlatformGradebook, rows: Rows): readonly string[] {
+  const { feedbackColumn } = sheet;
+  if (feedbackColumn === undefined) {
+    return [];
+  }
+
+  return sheet.students.flatMap((student, row) => {
+    const before = sheet.rows[row]?.cells[feedbackColumn]?.trim() ?? '';
+    const isReplaced = before !== '' && !isSame(before, rows[row]?.[feedbackColumn] ?? '');
+    return student && isReplaced ? [`${student.name} (${quote(before)})`] : [];
+  });
 }
 
 /** Describes how `rows` differ from the grades and comments that are in `earlier`. */

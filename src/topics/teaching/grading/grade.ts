@@ -106,6 +106,8 @@ export interface Grade extends Marking {
   readonly isChosen?: boolean;
   /** Manually set points. */
   readonly override?: number | undefined;
+  /** True if `override` may just as well be the result of an earlier run. */
+  readonly mayBeOldScore?: boolean;
   /** Changes if the submitted answer does. It is only set if a grade table is read or written. */
   readonly fingerprint?: string;
 }
@@ -207,6 +209,8 @@ export interface StudentGrades {
   /** Manual edits from the grade table. */
   readonly override?: {
     readonly total: number | undefined;
+    /** True if `total` may just as well be the result of an earlier run. */
+    readonly mayBeOldTotal: boolean;
     readonly comment: string | undefined;
     readonly cells: readonly string[];
     /** The history of these edits, and of those of the parts. */

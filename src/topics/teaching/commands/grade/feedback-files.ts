@@ -6,29 +6,66 @@ import { list } from '../../../../support/text/list.js';
 import { fileNames, foldCase } from '../../class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../gradebook/feedback.js';
 import type { Gradebook, StudentGrades } from '../../grading/grade.js';
+import { BACKUP_FOLDER, type Guard } from './guard.js';
 import { pathsIn } from './student-files.js';
 
 /**
  * Writes one feedback file per student: Markdown in a folder, or HTML in a zip for Moodle. Returns
- * a warning if the folder also has feedback for someone else, which is then out of date.
+ * the warnings about earlier feedback.
  */
 export async function writeFeedback(
-  files: Files,
+  guard: Guard,
   target: string,
   book: Gradebook,
-): Promise<string | undefined> {
-  if (/\.zip$/i.test(target)) {
-    await files.write(target, (sink) => sink.write(feedbackZip(book)));
-    return undefined;
+): Promise<readonly string[]> {
+  const isZip = /\.zip$/i.test(target);
+  const uncopied: string[] = [];
+  const write: WriteFile = (path, content) =>
+    guard.write({
+      path,
+      content,
+      isHandedOut: !isZip,
+      withoutCopy: async () => uncopied.push(path),
+    });
+
+  if (isZip) {
+    await write(target, feedbackZip(book));
+    return uncopiedWarnings(uncopied);
   }
 
+  const { files } = guard;
   const paths = await pathsIn(files, target, feedbackNames(book, 'md'));
-  for (const [i, path] of paths.entries()) {
+  await inBatches([...paths.entries()], async ([i, path]) => {
     const { text, figures } = markdownWithFigures(book, book.students[i]!, basename(path, '.md'));
-    await writeFigures(files, target, figures);
-    await files.write(path, (sink) => sink.write(text));
+    await writeFigures(files, target, figures, write);
+    await write(path, text);
+  });
+  return [...uncopiedWarnings(uncopied), ...(await leftoverWarnings(files, target, paths))];
+}
+
+type WriteFile = (path: string, content: string | Uint8Array) => Promise<void>;
+
+/** A large class spends most of its time waiting for the disk, unless the writes overlap. */
+const BATCH_SIZE = 16;
+
+/** If a step fails, the others of its batch still finish, so that no file is left half written. */
+async function inBatches<Item>(
+  items: readonly Item[],
+  step: (item: Item) => Promise<void>,
+): Promise<void> {
+  for (let start = 0; start < items.length; start += BATCH_SIZE) {
+    const steps = items.slice(start, start + BATCH_SIZE).map(step);
+    await Promise.allSettled(steps);
+    await Promise.all(steps);
   }
-  return leftoverWarning(files, target, paths);
+}
+
+function uncopiedWarnings(paths: readonly string[]): readonly string[] {
+  return paths.length > 0
+    ? [
+        `These files were replaced, but could not be copied to ${BACKUP_FOLDER}: ${list(paths.toSorted())}.`,
+      ]
+    : [];
 }
 
 function feedbackNames(book: Gradebook, extension: 'md' | 'html'): readonly string[] {
@@ -41,7 +78,8 @@ function feedbackZip(book: Gradebook): Uint8Array {
     const page = feedbackPage(book.assignment, book.students[i]!);
     return [name, bytesOf(page)];
   });
-  return zipSync(Object.fromEntries(entries));
+  // With a fixed date, unchanged feedback gives the same bytes, and so needs no copy.
+  return zipSync(Object.fromEntries(entries), { mtime: new Date(2000, 0, 1) });
 }
 
 interface FigureFile {
@@ -69,6 +107,7 @@ async function writeFigures(
   files: Files,
   folder: string,
   figures: readonly FigureFile[],
+  write: WriteFile,
 ): Promise<void> {
   // `pathsIn` lists the whole folder, which is slow for a large class.
   if (figures.length === 0) {
@@ -77,22 +116,22 @@ async function writeFigures(
   const names = figures.map(({ name }) => name);
   const paths = await pathsIn(files, folder, names);
   for (const [i, { svg }] of figures.entries()) {
-    await files.write(paths[i]!, (sink) => sink.write(svg));
+    await write(paths[i]!, svg);
   }
 }
 
 /** Returns a warning if the folder has Markdown files other than `paths`. */
-async function leftoverWarning(
+async function leftoverWarnings(
   files: Files,
   folder: string,
   paths: readonly string[],
-): Promise<string | undefined> {
+): Promise<readonly string[]> {
   const written = new Set(paths.map((path) => foldCase(basename(path))));
   const others = (await files.list(folder))
     .map(({ name }) => name)
     .filter((name) => name.endsWith('.md') && !written.has(foldCase(name)));
-  return others.length > 0
-    ? `The folder ${folder} also has files that this run did not write: ${list(others)}. ` +
-        'Delete them if they are old feedback.'
-    : undefined;
+  const warning =
+    `The folder ${folder} also has files that this run did not write: ${list(others)}. ` +
+    'Delete them if they are old feedback.';
+  return others.length > 0 ? [warning] : [];
 }

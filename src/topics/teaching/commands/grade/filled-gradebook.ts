@@ -1,13 +1,19 @@
 import type { System } from '../../../../commands/framework/host/context.js';
 import { list } from '../../../../support/text/list.js';
 import { fillGradebook } from '../../gradebook/fill-gradebook.js';
-import { changesFrom, replacedGrades, withManualEdits } from '../../gradebook/manual-edits.js';
+import {
+  changesFrom,
+  replacedComments,
+  replacedGrades,
+  withManualEdits,
+} from '../../gradebook/manual-edits.js';
 import type { PlatformGradebook } from '../../gradebook/platform-gradebook.js';
 import type { Gradebook } from '../../grading/grade.js';
+import type { Guard } from './guard.js';
 import {
   assertRecordable,
-  backUp,
   bytesAt,
+  hasOtherRows,
   readRecord,
   tableIn,
   writeRecorded,
@@ -22,6 +28,7 @@ import {
  */
 export async function writeFilled(
   system: System,
+  guard: Guard,
   path: string,
   sheet: PlatformGradebook,
   book: Gradebook,
@@ -40,11 +47,16 @@ export async function writeFilled(
   const recomputed = earlier && !baseline ? changesFrom(sheet, rows, earlier) : [];
   const regraded = earlier && baseline ? replacedGrades(sheet, rows, earlier) : [];
   const replaced = replacedGrades(sheet, rows, sheet);
+  const comments = replacedComments(sheet, rows);
 
   const table = sheet.format(rows);
   const unedited = sheet.format(baseline?.rows.map((it) => it.cells) ?? []);
-  const copy = await backUp(files, target, table, unedited);
-  await writeRecorded(system, target, { table, record: sheet.format(record) });
+  const copy = await writeRecorded(system, guard, {
+    path: target,
+    table,
+    record: sheet.format(record),
+    needsBackup: await hasOtherRows(files, target, [table, unedited]),
+  });
 
   return [
     `${target}: ${computed.report}`,
@@ -55,6 +67,7 @@ export async function writeFilled(
       `There is no record of the last run, so these entries were recomputed: ${list(recomputed)}.`,
     regraded.length > 0 && `These grades have changed since the last run: ${list(regraded)}.`,
     replaced.length > 0 && `Uploading it replaces these grades in ${path}: ${list(replaced)}.`,
+    comments.length > 0 && `Uploading it replaces these comments in ${path}: ${list(comments)}.`,
     copy && `The previous file is saved as ${copy}.`,
   ]
     .filter(Boolean)

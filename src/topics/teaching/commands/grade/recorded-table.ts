@@ -4,16 +4,87 @@ import {
   exists,
   type Files,
   ignoreSystemError,
-  reasonOf,
-  unreadable,
+  isSystemError,
 } from '../../../../commands/framework/host/files.js';
+import { once } from '../../../../support/collections/lazy.js';
 import { readableText } from '../../../../support/input/bytes.js';
 import { readTable, type SavedTable } from '../../class/table.js';
+import { bytesToReplace, type Guard, isStream } from './guard.js';
 
 /*
  * A table that the instructor may edit has a record: a hidden file next to it, which says what was
  * computed. The next run compares the two, to tell an edit from an outdated result.
  */
+
+/** A table to write, with its record if it is of a kind that has one. */
+export interface RecordedTable {
+  readonly path: string;
+  readonly table: string;
+  readonly record?: string | undefined;
+  /** Whether there is a reason to look at the old table, which then gets a visible backup. */
+  readonly needsBackup: boolean;
+}
+
+/**
+ * Writes a table and its record, and returns the path of the visible backup if it made one. The two
+ * must stay a pair. So the table comes first, because it is the one that a spreadsheet may have
+ * locked, and Ctrl-C waits for both.
+ */
+export async function writeRecorded(
+  { files, holdInterrupts }: System,
+  guard: Guard,
+  { path, table, record, needsBackup }: RecordedTable,
+): Promise<string | undefined> {
+  const hasRecord = record !== undefined && (await isRecordable(files, path));
+  let backup: string | undefined;
+  const withoutCopy = once(async () => {
+    backup = await backUp(files, path);
+  });
+  if (needsBackup) {
+    await withoutCopy();
+  }
+
+  const release = holdInterrupts();
+  try {
+    await guard.write({ path, content: table, withoutCopy });
+    if (hasRecord) {
+      await guard.write({ path: recordPath(path), content: record, like: path, withoutCopy });
+    }
+  } finally {
+    await release();
+  }
+  return backup;
+}
+
+/** Copies the table at `path` and its record to names that are free, such as `grades.csv.bak`. */
+export async function backUp(files: Files, path: string): Promise<string | undefined> {
+  const table = await bytesToReplace(files, path);
+  if (table === undefined) {
+    return undefined;
+  }
+
+  const copy = await freeBackupPath(files, path);
+  await files.write(copy, (sink) => sink.write(table), { like: path });
+  const record = await readRecord(files, path);
+  if (record && (await isRecordable(files, copy))) {
+    await files.write(recordPath(copy), (sink) => sink.write(record), { like: path });
+  }
+  return copy;
+}
+
+async function freeBackupPath(files: Files, path: string): Promise<string> {
+  const isTooLong = await hasTooLongName(files, `${path}.999.bak`);
+  const stem = isTooLong ? join(dirname(path), [...basename(path)].slice(0, 30).join('')) : path;
+  // A leftover record would be taken for that of the new copy.
+  const isTaken = async (name: string): Promise<boolean> =>
+    (await exists(files, name)) || exists(files, recordPath(name));
+
+  let copy = `${stem}.bak`;
+  for (let number = 2; await isTaken(copy); number++) {
+    copy = `${stem}.${number}.bak`;
+  }
+  return copy;
+}
 
 function recordPath(table: string): string {
   return join(dirname(table), `.${basename(table)}.computed`);
@@ -27,7 +98,8 @@ export function readRecord(files: Files, path: string): Promise<Uint8Array | und
 /** Returns undefined unless `path` is a regular file that can be read. */
 export async function bytesAt(files: Files, path: string): Promise<Uint8Array | undefined> {
   const status = await files.status(path).catch(ignoreSystemError);
-  return status?.kind === 'file' ? files.readWhole(path).catch(ignoreSystemError) : undefined;
+  const isFile = status?.kind === 'file' && !isStream(files, path);
+  return isFile ? files.readWhole(path).catch(ignoreSystemError) : undefined;
 }
 
 /** Returns undefined if the bytes are no table. A backup then saves whatever they are. */
@@ -36,66 +108,44 @@ export async function tableIn(bytes: Uint8Array | undefined): Promise<SavedTable
   return table?.kind === 'table' ? table : undefined;
 }
 
-/** Whether a table at `path` can have a record, which one in a device or a pipe cannot. */
+/** Whether `path` is or will be a regular file, and not a stream, a device or a pipe. */
+export async function isTableFile(files: Files, path: string): Promise<boolean> {
+  const status = await files.status(path).catch(ignoreSystemError);
+  return (status === undefined || status.kind === 'file') && !isStream(files, path);
+}
+
 async function isRecordable(files: Files, path: string): Promise<boolean> {
-  return !(await exists(files, path)) || (await files.status(path)).kind === 'file';
+  return (await isTableFile(files, path)) && !(await hasTooLongName(files, recordPath(path)));
+}
+
+function hasTooLongName(files: Files, path: string): Promise<boolean> {
+  return files.status(path).then(
+    () => false,
+    (error: unknown) => isSystemError(error) && error.code === 'ENAMETOOLONG',
+  );
 }
 
 /** @throws CommandError if the table or its record cannot be written */
 export async function assertRecordable(files: Files, path: string): Promise<void> {
   await files.assertWritable(path);
   if (await isRecordable(files, path)) {
-    await files.assertWritable(recordPath(path));
+    await files.assertWritable(recordPath(path), { like: path });
   }
 }
 
 /**
- * Writes a table and its record, which must stay a pair. So the table comes first, because it is
- * the one that a spreadsheet may have locked, and Ctrl-C waits for both.
+ * Whether the file at `path` has a row that is in none of the `known` tables, such as the one that
+ * will replace it.
+ * @throws CommandError if it cannot be read
  */
-export async function writeRecorded(
-  { files, holdInterrupts }: System,
-  path: string,
-  { table, record }: { readonly table: string; readonly record: string },
-): Promise<void> {
-  const hasRecord = await isRecordable(files, path);
-  const release = holdInterrupts();
-  try {
-    await files.write(path, (sink) => sink.write(table));
-    if (hasRecord) {
-      await files.write(recordPath(path), (sink) => sink.write(record));
-    }
-  } finally {
-    await release();
-  }
-}
-
-/**
- * Copies the table at `path`, with its record, unless each of its rows is in one of the `known`
- * tables, such as the one that will replace it. Returns the path of the copy.
- */
-export async function backUp(
+export async function hasOtherRows(
   files: Files,
   path: string,
-  ...known: readonly string[]
-): Promise<string | undefined> {
-  const status = await files.status(path).catch(ignoreSystemError);
-  if (status?.kind !== 'file') return undefined;
-  const bytes = await files.readWhole(path).catch((error: unknown) => {
-    throw unreadable(path, reasonOf(error));
-  });
+  known: readonly string[],
+): Promise<boolean> {
+  const bytes = await bytesToReplace(files, path);
   const kept = new Set(known.flatMap(rowsIn));
-  if (rowsIn(readableText(bytes)).every((it) => kept.has(it))) return undefined;
-
-  // A leftover record would be taken for that of the new copy.
-  const isTaken = async (name: string): Promise<boolean> =>
-    (await exists(files, name)) || exists(files, recordPath(name));
-  let copy = `${path}.bak`;
-  for (let i = 2; await isTaken(copy); i++) copy = `${path}.${i}.bak`;
-  await files.write(copy, (sink) => sink.write(bytes));
-  const record = await readRecord(files, path);
-  if (record) await files.write(recordPath(copy), (sink) => sink.write(record));
-  return copy;
+  return bytes !== undefined && rowsIn(readableText(bytes)).some((row) => !kept.has(row));
 }
 
 /** Splits a table into rows. A line break inside quotes does not end a row. */

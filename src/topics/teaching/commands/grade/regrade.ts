@@ -2,25 +2,23 @@ import { resolve } from 'node:path';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { exists, type Files } from '../../../../commands/framework/host/files.js';
 import { perform } from '../../../../commands/framework/host/perform.js';
-import { readableText } from '../../../../support/input/bytes.js';
 import type { Invalid } from '../../../../support/input/diagnostic.js';
-import { jsonIn } from '../../../../support/text/json.js';
-import { list } from '../../../../support/text/list.js';
-import { shellWord } from '../../../../support/text/shell.js';
 import type { SavedTable } from '../../class/table.js';
-import { gradebookCsv, gradebookSpreadsheet } from '../../gradebook/grade-table.js';
 import { withFingerprints } from '../../gradebook/regrade/basis.js';
-import { type EarlierTable, earlierTable } from '../../gradebook/regrade/earlier-table.js';
-import { isEdited, matchRows, withOverrides } from '../../gradebook/regrade/overrides.js';
-import { formatRecord, parseRecord } from '../../gradebook/regrade/record.js';
+import { earlierTable } from '../../gradebook/regrade/earlier-table.js';
+import { type MatchedTable, matchRows } from '../../gradebook/regrade/matched-rows.js';
+import { withOverrides } from '../../gradebook/regrade/overrides.js';
+import { parseRecord } from '../../gradebook/regrade/record.js';
 import {
+  ambiguousColumnWarnings,
   droppedScoresWarning,
+  nameWarnings,
   outdatedEditWarnings,
   unknownColumnsWarning,
 } from '../../gradebook/regrade/warnings.js';
 import { type Gradebook, withGradeWarnings } from '../../grading/grade.js';
 import { readTableFile, throwIfInvalid } from '../roster-options.js';
-import { backUp, bytesAt, readRecord, tableIn, writeRecorded } from './recorded-table.js';
+import { bytesAt, readRecord, tableIn } from './recorded-table.js';
 
 /** The grade tables of a command line. */
 export interface TablePaths {
@@ -31,13 +29,17 @@ export interface TablePaths {
   readonly format: 'csv' | 'excel' | 'json';
 }
 
-/** The final grades, and what would be lost by overwriting the output. */
 export interface Regraded {
+  /** The final grades. */
   readonly book: Gradebook;
-  /** Whether the output's edits were all kept, and no score has dropped or is in doubt. */
-  readonly losesNothing: boolean;
-  /** The students who have edits in the output, if it was not read with `--overrides`. */
-  readonly unreadEdits: readonly string[];
+  /** The grades without any edits. */
+  readonly fresh: Gradebook;
+  /** The grade table that is at the output now. */
+  readonly replaced: MatchedTable | undefined;
+  /** Whether that table was read with `--overrides`. */
+  readonly isInPlace: boolean;
+  /** Whether a score has dropped, or an edit is in doubt. */
+  readonly hasDoubts: boolean;
 }
 
 /**
@@ -51,34 +53,37 @@ export async function regrade(
   paths: TablePaths,
 ): Promise<Regraded> {
   const { files } = context;
-  if (paths.overrides === undefined && paths.output === undefined) {
-    return { book: computed, losesNothing: true, unreadEdits: [] };
-  }
+  const hasTables = paths.overrides !== undefined || paths.output !== undefined;
   const task = { doing: 'compared', unit: 'students', total: computed.students.length };
-  const fresh = await perform(context, task, withFingerprints(computed));
+  const fresh = hasTables ? await perform(context, task, withFingerprints(computed)) : computed;
 
   const isInPlace = overridesAreOutput(files, paths);
   const overrides = await readOverrides(files, fresh, paths.overrides, { isInPlace });
+  // With `ownColumns`, even the first table has the `Computed` column.
+  const unedited = isInPlace ? { ...fresh, ownColumns: [] } : fresh;
   const book = overrides
     ? throwIfInvalid(withOverrides(fresh, overrides), paths.overrides!)
-    : fresh;
+    : unedited;
 
   const replaced = isInPlace ? overrides : await readReplaced(files, fresh, paths.output);
-  const lastRun = replaced ?? overrides;
-  const lastRows = lastRun ? matchRows(fresh, lastRun) : [];
   const regraded = new Map(fresh.students.map((it, index) => [it, book.students[index]!]));
-  const warnings = [
+  const lastRows = (replaced ?? overrides)?.matches ?? [];
+  const doubts = [
     ...outdatedEditWarnings(book),
-    overrides && unknownColumnsWarning(book, overrides),
+    ...(overrides ? doubtsAbout(overrides, book) : []),
     droppedScoresWarning(lastRows, (student) => regraded.get(student)!),
   ].filter((warning) => warning !== undefined);
 
-  const unread = replaced && !isInPlace ? lastRows.filter(isEdited) : [];
-  return {
-    book: withGradeWarnings(book, ...warnings),
-    losesNothing: isInPlace && warnings.length === 0,
-    unreadEdits: unread.map(({ row }) => row.name),
-  };
+  const hasDoubts = doubts.length > 0;
+  return { book: withGradeWarnings(book, ...doubts), fresh, replaced, isInPlace, hasDoubts };
+}
+
+function doubtsAbout(table: MatchedTable, book: Gradebook): readonly (string | undefined)[] {
+  return [
+    unknownColumnsWarning(book, table),
+    ...ambiguousColumnWarnings(table),
+    ...nameWarnings(table.matches),
+  ];
 }
 
 /** True if the overrides are read from the output file and written back to it. */
@@ -90,88 +95,50 @@ function overridesAreOutput({ directory }: Files, paths: TablePaths): boolean {
   return resolve(directory, overrides) === resolve(directory, output);
 }
 
-const NO_TABLE: EarlierTable = { partColumns: [], ownColumns: [], rows: [] };
-
 /**
  * Reads the table of `--overrides`, which need not exist yet if it is also the output.
  * @throws CommandError
  */
 async function readOverrides(
   files: Files,
-  book: Gradebook,
+  fresh: Gradebook,
   path: string | undefined,
   { isInPlace }: { readonly isInPlace: boolean },
-): Promise<EarlierTable | undefined> {
-  if (path === undefined) {
+): Promise<MatchedTable | undefined> {
+  if (path === undefined || (isInPlace && !(await exists(files, path)))) {
     return undefined;
-  }
-  if (isInPlace && !(await exists(files, path))) {
-    return NO_TABLE;
   }
   const table = await readTableFile(files, path, isInPlace);
-  return throwIfInvalid(await withRecord(files, path, table, book), path);
+  return throwIfInvalid(matchedTable(table, await readRecord(files, path), fresh), path);
 }
 
-/** Returns undefined if the output is no grade table. */
 async function readReplaced(
   files: Files,
-  book: Gradebook,
+  fresh: Gradebook,
   path: string | undefined,
-): Promise<EarlierTable | undefined> {
+): Promise<MatchedTable | undefined> {
   if (path === undefined) {
     return undefined;
   }
-  const table = await tableIn(await bytesAt(files, path));
-  const earlier = table && (await withRecord(files, path, table, book));
-  return earlier && 'diagnostic' in earlier ? undefined : earlier;
+  return gradeTableIn(await bytesAt(files, path), await readRecord(files, path), fresh);
 }
 
-async function withRecord(
-  files: Files,
-  path: string,
+/** Returns undefined if the bytes are no grade table. */
+export async function gradeTableIn(
+  bytes: Uint8Array | undefined,
+  record: Uint8Array | undefined,
+  fresh: Gradebook,
+): Promise<MatchedTable | undefined> {
+  const table = await tableIn(bytes);
+  const matched = table && matchedTable(table, record, fresh);
+  return matched && 'diagnostic' in matched ? undefined : matched;
+}
+
+function matchedTable(
   table: SavedTable,
-  { assignment }: Gradebook,
-): Promise<EarlierTable | Invalid> {
-  const record = await readRecord(files, path);
-  const parts = assignment.parts.map(({ name }) => name);
-  return earlierTable(table, record && parseRecord(record), parts);
-}
-
-/**
- * Backs up what is at `output`, if that is needed, and writes the new table with its record. JSON
- * is left to the command's answer. Returns what to tell the instructor.
- */
-export async function saveTable(
-  context: Context,
-  { book, losesNothing, unreadEdits }: Regraded,
-  output: string,
-  format: TablePaths['format'],
-): Promise<string | undefined> {
-  const { files, shell } = context;
-  const table = format === 'json' ? undefined : TABLES[format](book);
-
-  // An edit is lost even if the new table happens to have the same number in its place.
-  const known = table === undefined || unreadEdits.length > 0 ? [] : [table];
-  const replacesJson = table === undefined && (await isJson(files, output));
-  const needsNoCopy = losesNothing || replacesJson;
-  const copy = needsNoCopy ? undefined : await backUp(files, output, ...known);
-  if (table !== undefined) {
-    await writeRecorded(context, output, { table, record: formatRecord(book) });
-  }
-
-  if (copy === undefined) {
-    return undefined;
-  }
-  const saved = `The previous ${output} was backed up to ${copy}.`;
-  return unreadEdits.length === 0
-    ? saved
-    : `${saved} To keep its manual edits for ${list(unreadEdits)}, ` +
-        `grade again with --overrides ${shellWord(copy, shell)}`;
-}
-
-const TABLES = { csv: gradebookCsv, excel: gradebookSpreadsheet };
-
-async function isJson(files: Files, path: string): Promise<boolean> {
-  const bytes = await bytesAt(files, path);
-  return bytes !== undefined && jsonIn(readableText(bytes)) !== undefined;
+  record: Uint8Array | undefined,
+  fresh: Gradebook,
+): MatchedTable | Invalid {
+  const earlier = earlierTable(table, record && parseRecord(record), fresh);
+  return 'diagnostic' in earlier ? earlier : matchRows(fresh, earlier);
 }

@@ -4,7 +4,7 @@ import { exists, type Files } from '../../../../commands/framework/host/files.js
 import { visible } from '../../../../support/text/escape.js';
 import { type Roster, rosterFile, rosterOf } from '../../class/roster.js';
 import type { SheetTexts } from '../../texts/en.js';
-import { backUp } from '../grade/recorded-table.js';
+import { backUp, hasOtherRows } from '../grade/recorded-table.js';
 import { readTableFile, throwIfInvalid } from '../roster-options.js';
 import type { SheetChoice } from '../sheet-options.js';
 
@@ -63,7 +63,8 @@ export async function recordOf(
   if (roster.isSettled || path === undefined || solution) return undefined;
   const document = rosterFile(roster, texts);
   await files.assertWritable(path);
-  const copy = await backUp(files, path, document);
+  const hasChanges = await hasOtherRows(files, path, [document]);
+  const copy = hasChanges ? await backUp(files, path) : undefined;
   const notes = [
     `${path} records each student's variant. Use it as --roster from now on.`,
     isContinued && 'Students who were already in it keep their variants. Delete it to start over.',

@@ -1,12 +1,14 @@
 import type { Invalid } from '../../../../support/input/diagnostic.js';
 import { quote } from '../../../../support/text/json.js';
 import { cellOf, rowFault, type SavedRow, type SavedTable } from '../../class/table.js';
+import type { Gradebook } from '../../grading/grade.js';
 import { pointsIn } from '../../points.js';
 import { htmlText } from '../../submissions/attempt.js';
 import { COMPUTED_COLUMN, HEADERS } from '../grade-table.js';
 import { type ComputedCell, type ComputedScore, parseComputedCell } from './computed-cell.js';
 import type { GradeRecord, RecordedEntry, RecordedRow } from './record.js';
 import { RowFinder, type RowKey } from './row-finder.js';
+import { standardColumns } from './standard-columns.js';
 
 /** A grade table that an earlier run has written, and that the instructor may have edited. */
 export interface EarlierTable {
@@ -14,25 +16,39 @@ export interface EarlierTable {
   readonly partColumns: readonly string[];
   /** The headers of the columns that the instructor has added. */
   readonly ownColumns: readonly string[];
+  /** The index in the table of each of the `ownColumns`. */
+  readonly ownIndices: readonly number[];
+  /** The header of every column, by which it was looked up. */
+  readonly headers: readonly string[];
+  /** The standard titles that more than one column could have had. */
+  readonly ambiguousColumns: readonly string[];
+  readonly separator: string;
+  /** The language of the run that has written it, if the record says so. */
+  readonly language: string | undefined;
   readonly rows: readonly EarlierRow[];
 }
 
 export interface EarlierRow extends RowKey {
   readonly source: SavedRow;
   readonly total: string;
-  readonly maximum: number | undefined;
+  readonly maximum: string;
+  readonly time: string;
   readonly comment: string;
   /** The cell in each of the `partColumns`. */
   readonly parts: ReadonlyMap<string, string>;
   readonly ownCells: readonly string[];
   /** Undefined if neither a `Computed` column nor a record says what was computed. */
   readonly baseline: Baseline | undefined;
+  /** How the last run has named the row's student, if there is a record. */
+  readonly recordedKey: RowKey | undefined;
 }
 
 /** What the earlier run has computed for a row. */
 export interface Baseline extends Omit<ComputedCell, 'parts'> {
   /** By the header of each part's column. */
   readonly parts: ReadonlyMap<string, ComputedScore>;
+  /** The computed comment, if the record has it. */
+  readonly comment?: string | undefined;
   /** What the record adds, if it is from the same run as the row. */
   readonly entries: ReadonlyMap<string, RecordedEntry>;
 }
@@ -40,14 +56,15 @@ export interface Baseline extends Omit<ComputedCell, 'parts'> {
 /**
  * Pairs the rows of a table with what was computed for them. A row's own `Computed` cell takes
  * precedence over the record.
- * @param parts the names of the assignment's parts today
  */
 export function earlierTable(
-  { rows: [header, ...rows] }: SavedTable,
+  table: SavedTable,
   record: GradeRecord | undefined,
-  parts: readonly string[],
+  book: Gradebook,
 ): EarlierTable | Invalid {
-  const headers = headersOf(header, rows);
+  const [header, ...rows] = table.rows;
+  const parts = book.assignment.parts.map(({ name }) => name);
+  const { titles, headers, ambiguous } = standardColumns(table, record, book);
   const cellIn = (row: SavedRow, title: string): string => cellOf(row, headers.indexOf(title));
   const editable = [HEADERS.total, HEADERS.comment, ...parts, ...(record?.parts ?? [])];
   if (!headers.includes(HEADERS.name) || !headers.some((title) => editable.includes(title))) {
@@ -63,7 +80,8 @@ export function earlierTable(
     const recorded = recordedRows.find(key);
     const computed = cell(COMPUTED_COLUMN) || recorded?.computed;
     const isSameRun = recorded?.computed === computed;
-    return { row, cell, key, computed, recorded: isSameRun ? recorded : undefined };
+    const recordedKey = recorded && { identifier: recorded.identifier, name: recorded.name };
+    return { row, cell, key, recordedKey, computed, recorded: isSameRun ? recorded : undefined };
   });
 
   const order = earlierOrder(lookups, headers, record, parts);
@@ -75,24 +93,38 @@ export function earlierTable(
 
   const earlierRows: EarlierRow[] = [];
   for (const lookup of lookups) {
-    const { row, cell, key, computed } = lookup;
+    const { row, cell, key, recordedKey, computed } = lookup;
     const baseline = baselineOf(lookup, order, columnOf);
     if (computed && baseline === undefined) {
-      const hint = 'use the table for this assignment, or delete that column';
+      const hint = parseComputedCell(computed)
+        ? 'use the table for this assignment, or delete that column'
+        : "delete the row if it is not a student's, and otherwise clear that cell";
       return rowFault(row, `${quote(computed)} was not computed for these parts`, hint);
     }
     earlierRows.push({
       ...key,
       source: row,
       total: cell(HEADERS.total),
-      maximum: pointsIn(cell(HEADERS.most)),
+      maximum: cell(HEADERS.most),
+      time: cell(HEADERS.time),
       comment: plainComment(cell(HEADERS.comment), key.identifier),
       parts: new Map(partColumns.map((title) => [title, cell(title)])),
       ownCells: ownIndices.map((index) => cellOf(row, index)),
       baseline,
+      recordedKey,
     });
   }
-  return { partColumns, ownColumns: ownIndices.map((index) => headers[index]!), rows: earlierRows };
+
+  return {
+    partColumns,
+    ownColumns: ownIndices.map((index) => titles[index] ?? ''),
+    ownIndices,
+    headers,
+    ambiguousColumns: ambiguous,
+    separator: table.separator,
+    language: record?.language,
+    rows: earlierRows,
+  };
 }
 
 interface RowLookup {
@@ -100,17 +132,9 @@ interface RowLookup {
   /** Returns the row's cell under a header, which is empty if there is no such column. */
   readonly cell: (title: string) => string;
   readonly key: RowKey;
+  readonly recordedKey: RowKey | undefined;
   readonly computed: string | undefined;
   readonly recorded: RecordedRow | undefined;
-}
-
-/** A row that was typed in an editor may be longer than the header, and must not lose cells. */
-function headersOf(header: SavedRow | undefined, rows: readonly SavedRow[]): readonly string[] {
-  const widths = rows.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1);
-  const length = Math.max(header?.cells.length ?? 0, ...widths);
-  return Array.from({ length }, (_, index) =>
-    header ? cellOf(header, index).replace(/^(?:full )?name$/i, HEADERS.name) : '',
-  );
 }
 
 /**
@@ -174,6 +198,7 @@ function baselineOf(
   return {
     ...cell,
     parts: new Map(order.map((name, index) => [columnOf(name), cell.parts[index]!])),
+    comment: recorded?.comment,
     entries: new Map(recorded?.entries.map((entry) => [columnOf(entry.name), entry])),
   };
 }

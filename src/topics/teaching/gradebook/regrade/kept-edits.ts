@@ -6,6 +6,7 @@ import {
   type ScoreBasis,
   type StudentGrades,
 } from '../../grading/grade.js';
+import { pointsIn } from '../../points.js';
 import { basesOf, COMMENT, TOTAL } from './basis.js';
 import { commentHash } from './computed-cell.js';
 import type { EarlierRow } from './earlier-table.js';
@@ -24,7 +25,8 @@ export function keptEdits(
     [TOTAL, total],
     [COMMENT, comment && commentHash(comment)],
   ]);
-  const isRescaled = row.maximum !== undefined && row.maximum !== maxPoints(assignment);
+  const maximum = pointsIn(row.maximum);
+  const isRescaled = maximum !== undefined && maximum !== maxPoints(assignment);
 
   return [...basesOf(assignment, student)].flatMap(([entry, today]): readonly KeptEdit[] => {
     const value = values.get(entry)?.toString();

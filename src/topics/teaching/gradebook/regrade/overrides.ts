@@ -4,55 +4,24 @@ import { rowFault } from '../../class/table.js';
 import type { Assignment } from '../../grading/assignment.js';
 import { type Gradebook, maxPoints, type StudentGrades } from '../../grading/grade.js';
 import { pointsIn } from '../../points.js';
-import { HEADERS, identifierOf } from '../grade-table.js';
-import { computedCellOf } from './computed-cell.js';
-import type { EarlierRow, EarlierTable } from './earlier-table.js';
+import { HEADERS } from '../grade-table.js';
+import { TOTAL } from './basis.js';
 import { keptEdits } from './kept-edits.js';
-import { editsIn, type FreshResult, type RowEdits } from './row-edits.js';
-import { mayBeSameName, RowFinder } from './row-finder.js';
-
-/** A row of an earlier table, with today's grades of its student if there still is one. */
-export interface MatchedRow {
-  readonly row: EarlierRow;
-  readonly student: StudentGrades | undefined;
-  readonly edits: RowEdits;
-}
-
-/** Finds the student and the edits of each row. `book` must not have any overrides yet. */
-export function matchRows(book: Gradebook, { rows }: EarlierTable): readonly MatchedRow[] {
-  const students = new RowFinder(book.students, ({ student }) => ({
-    identifier: identifierOf(student),
-    name: student.name,
-  }));
-  return rows.map((row) => {
-    const found = students.find(row);
-    // An earlier run has written this name, so a different one means that the ID was reassigned.
-    const isOther = found && row.baseline && !mayBeSameName(row.name, found.student.name);
-    const student = isOther ? undefined : found;
-    return { row, student, edits: editsIn(row, student && freshResult(book.assignment, student)) };
-  });
-}
-
-function freshResult(assignment: Assignment, student: StudentGrades): FreshResult {
-  const cell = computedCellOf(assignment, student);
-  const parts = assignment.parts.map(({ name }, index) => [name, cell.parts[index]!] as const);
-  return { ...cell, parts: new Map(parts) };
-}
-
-export function isEdited({ row, edits }: MatchedRow): boolean {
-  const { parts, total, comment } = edits;
-  return (
-    parts.size > 0 || total !== undefined || comment !== undefined || row.ownCells.some(Boolean)
-  );
-}
+import { isEdited, type MatchedRow, type MatchedTable } from './matched-rows.js';
+import { renamedColumnFault } from './renamed-column.js';
 
 /** Applies the manual edits of an earlier table. Fails if one has lost its student or its part. */
-export function withOverrides(book: Gradebook, table: EarlierTable): Gradebook | Invalid {
+export function withOverrides(book: Gradebook, table: MatchedTable): Gradebook | Invalid {
   const { assignment } = book;
+  const columnFault = renamedColumnFault(table, assignment);
+  if (columnFault) {
+    return columnFault;
+  }
+
   const edited = new Map<StudentGrades, StudentGrades>();
-  for (const matched of matchRows(book, table)) {
-    const { row, student, edits } = matched;
-    const fault = editFault(matched, book);
+  for (const matched of table.matches) {
+    const { row, student } = matched;
+    const fault = student ? editFault(matched, assignment) : unmatchedRowFault(matched, book);
     if (fault) {
       return fault;
     }
@@ -62,24 +31,39 @@ export function withOverrides(book: Gradebook, table: EarlierTable): Gradebook |
     if (edited.has(student)) {
       return rowFault(row.source, `duplicate row for ${quote(row.name)}`);
     }
-
-    const grades = student.grades.map((grade) => ({
-      ...grade,
-      override: grade.part && edits.parts.get(grade.part.name),
-    }));
-    const { total, comment } = edits;
-    const kept = keptEdits(row, edits, assignment, student);
-    const override = { total, comment, cells: row.ownCells, edits: kept };
-    edited.set(student, { ...student, grades, override });
+    edited.set(student, withEdits(student, matched, assignment));
   }
 
   const students = book.students.map((student) => edited.get(student) ?? student);
   return { ...book, students, ownColumns: table.ownColumns };
 }
 
+function withEdits(
+  student: StudentGrades,
+  { row, edits }: MatchedRow,
+  assignment: Assignment,
+): StudentGrades {
+  const kept = keptEdits(row, edits, assignment, student);
+  const mayBeOld = (name: string | undefined): boolean =>
+    kept.some(({ entry, doubt }) => entry === name && doubt === 'origin');
+
+  const grades = student.grades.map((grade) => ({
+    ...grade,
+    override: grade.part && edits.parts.get(grade.part.name),
+    mayBeOldScore: mayBeOld(grade.part?.name),
+  }));
+  const override = {
+    total: edits.total,
+    mayBeOldTotal: mayBeOld(TOTAL),
+    comment: edits.comment,
+    cells: row.ownCells,
+    edits: kept,
+  };
+  return { ...student, grades, override };
+}
+
 /** Only the edits must fit the assignment, whose parts and points may have changed. */
-function editFault(matched: MatchedRow, { assignment, students }: Gradebook): Invalid | undefined {
-  const { row, student, edits } = matched;
+function editFault({ row, edits }: MatchedRow, assignment: Assignment): Invalid | undefined {
   const maxima = new Map(assignment.parts.map(({ name, points }) => [name, points]));
   const orphan = [...edits.parts.keys()].find((name) => !maxima.has(name));
   if (orphan !== undefined) {
@@ -103,17 +87,30 @@ function editFault(matched: MatchedRow, { assignment, students }: Gradebook): In
       return rowFault(row.source, message, 'correct the cell, or clear it to recompute it');
     }
   }
-
-  if (student === undefined && isEdited(matched)) {
-    const hasRoster = students.some(({ matches }) => matches !== undefined);
-    const remedy = hasRoster
-      ? "make the row's name and identifier agree with the roster"
-      : 'if the table was written with --roster, add that option; otherwise correct the name';
-    return rowFault(
-      row.source,
-      `${quote(row.name)} does not match exactly one student, but has manual edits`,
-      `${remedy}, or delete the row if the student has left`,
-    );
-  }
   return undefined;
+}
+
+/** A row without a student may only disappear if none of its scores or comments was typed. */
+function unmatchedRowFault(matched: MatchedRow, { students }: Gradebook): Invalid | undefined {
+  const { row, reassignedTo } = matched;
+  const scores = [row.total, ...row.parts.values()];
+  const hasTypedScore = scores.some((cell) => cell !== '' && pointsIn(cell) === undefined);
+  if (!isEdited(matched) && !hasTypedScore) {
+    return undefined;
+  }
+
+  const message = `${quote(row.name)} does not match exactly one student, but has manual edits`;
+  if (reassignedTo !== undefined) {
+    const hint =
+      `the roster has given this identifier to ${quote(reassignedTo)}; if that is the same ` +
+      'student, type the new name into the row, and otherwise delete the row';
+    return rowFault(row.source, message, hint);
+  }
+
+  const hasRoster = students.some(({ matches }) => matches !== undefined);
+  const remedy = hasRoster
+    ? "make the row's name and identifier agree with the roster"
+    : 'correct the name, or add --roster if the table was written with --roster';
+  const hint = `delete the row if it is a sum or its student has left; otherwise ${remedy}`;
+  return rowFault(row.source, message, hint);
 }

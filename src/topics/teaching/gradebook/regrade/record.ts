@@ -3,6 +3,7 @@ import { readableText } from '../../../../support/input/bytes.js';
 import { validator } from '../../../../support/input/validate.js';
 import { jsonIn } from '../../../../support/text/json.js';
 import type { Gradebook, KeptEdit, ScoreBasis } from '../../grading/grade.js';
+import { firstErrors } from '../feedback.js';
 import { identifierOf } from '../grade-table.js';
 import { basesOf } from './basis.js';
 import { computedCellOf, formatComputedCell } from './computed-cell.js';
@@ -14,6 +15,8 @@ import { computedCellOf, formatComputedCell } from './computed-cell.js';
 export interface GradeRecord {
   /** The names of the parts, in the order of each `computed`. */
   readonly parts: readonly string[];
+  /** The language of the run. The records of 1.12.0 lack it. */
+  readonly language?: string;
   readonly rows: readonly RecordedRow[];
 }
 
@@ -22,6 +25,8 @@ export interface RecordedRow {
   readonly name: string;
   /** The row's cell in the `Computed` column. */
   readonly computed: string;
+  /** The computed comment. The records of 1.12.0 lack it. */
+  readonly comment?: string;
   readonly entries: readonly RecordedEntry[];
 }
 
@@ -42,10 +47,12 @@ export function formatRecord({ assignment, students }: Gradebook): string {
       identifier: identifierOf(student.student),
       name: student.student.name,
       computed: formatComputedCell(computedCellOf(assignment, student)),
+      comment: firstErrors(assignment, student),
       entries,
     };
   });
-  const record: GradeRecord = { parts: assignment.parts.map(({ name }) => name), rows };
+  const parts = assignment.parts.map(({ name }) => name);
+  const record: GradeRecord = { parts, language: assignment.texts.language, rows };
   return `${JSON.stringify(record)}\n`;
 }
 
@@ -72,6 +79,10 @@ const recordValidator = once(() => {
     { name: text, basis },
     { edit: object({ value: text, basis: orNull(basis) }) },
   );
-  const row = object({ identifier: text, name: text, computed: text, entries: array(entry) });
-  return validator(object({ parts: array(text), rows: array(row) }), 'delete the record');
+  const row = object(
+    { identifier: text, name: text, computed: text, entries: array(entry) },
+    { comment: text },
+  );
+  const record = object({ parts: array(text), rows: array(row) }, { language: text });
+  return validator(record, 'delete the record');
 });

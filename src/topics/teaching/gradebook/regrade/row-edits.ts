@@ -2,6 +2,7 @@ import { knownSum } from '../../grading/grade.js';
 import { pointsIn } from '../../points.js';
 import { type ComputedCell, type ComputedScore, commentHash } from './computed-cell.js';
 import type { Baseline, EarlierRow } from './earlier-table.js';
+import { isSavedFormOf } from './saved-text.js';
 
 /** The cells of a row that the instructor has typed, or may have. An empty cell is never one. */
 export interface RowEdits {
@@ -14,6 +15,7 @@ export interface RowEdits {
 /** What today's run has computed for the row's student. */
 export interface FreshResult extends Omit<ComputedCell, 'parts'> {
   readonly parts: ReadonlyMap<string, ComputedScore>;
+  readonly comment: string;
 }
 
 /**
@@ -35,7 +37,7 @@ export function editsIn(row: EarlierRow, fresh: FreshResult | undefined): RowEdi
   const total = editedPoints(row.total, baseline.sum);
   const sums = [rowSum(row), row.baseline ? undefined : fresh?.sum.points];
   const isOnlySum = !baseline.sum.wasEdited && sums.includes(total);
-  const hasOwnComment = row.comment !== '' && commentHash(row.comment) !== baseline.commentHash;
+  const hasOwnComment = row.comment !== '' && !isComputedComment(row.comment, baseline, fresh);
   return {
     parts,
     total: isOnlySum ? undefined : total,
@@ -43,12 +45,34 @@ export function editsIn(row: EarlierRow, fresh: FreshResult | undefined): RowEdi
   };
 }
 
+/** The hash covers only ASCII, so the texts are compared wherever the computed one is known. */
+function isComputedComment(
+  cell: string,
+  baseline: Pick<Baseline, 'commentHash' | 'comment'>,
+  fresh: FreshResult | undefined,
+): boolean {
+  const fitsHash = (text: string): boolean => commentHash(text) === baseline.commentHash;
+  if (!fitsHash(cell)) {
+    return false;
+  }
+
+  const computed = baseline.comment ?? ['', fresh?.comment ?? ''].find(fitsHash);
+  return computed === undefined ? !OTHER_SCRIPT.test(cell) : isSavedFormOf(cell, computed);
+}
+
+/** A computed comment has such characters only if it quotes a student. */
+const OTHER_SCRIPT = /[^\p{sc=Latin}\p{sc=Greek}\p{sc=Common}]|\p{Emoji_Presentation}/u;
+
 /** The sum of a row's parts as they are written. Undefined if one is empty, or there is none. */
 export function rowSum({ parts }: EarlierRow): number | undefined {
   return parts.size > 0 ? knownSum([...parts.values()].map(pointsIn)) : undefined;
 }
 
-function editedPoints(cell: string, computed: ComputedScore | undefined): number | undefined {
+/** Returns the points in a cell, unless they were computed. */
+export function editedPoints(
+  cell: string,
+  computed: ComputedScore | undefined,
+): number | undefined {
   const points = pointsIn(cell);
   return computed?.wasEdited || points !== computed?.points ? points : undefined;
 }

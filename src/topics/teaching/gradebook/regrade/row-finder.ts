@@ -1,4 +1,5 @@
 import { addToGroup } from '../../../../support/collections/groups.js';
+import { editDistance } from '../../../../support/text/closest.js';
 import { wordsOf } from '../../class/student-index.js';
 
 /** How a grade table names a student. Either may be empty. */
@@ -59,6 +60,16 @@ export function mayBeSameName(first: string, second: string): boolean {
   return isNonLatin(first) && isNonLatin(second)
     ? wordsOf(first).join('') === wordsOf(second).join('')
     : asciiLetters(first) === asciiLetters(second);
+}
+
+/** Whether two names differ only a little, as "Jörg Süß" and "Joerg Suess" do. */
+export function isRespelling(first: string, second: string): boolean {
+  const spelling = (name: string): string =>
+    wordsOf(name)
+      .join('')
+      .replace(/([aou])e/g, '$1');
+  const shorter = Math.min(spelling(first).length, spelling(second).length);
+  return editDistance(spelling(first), spelling(second)) <= shorter / 3;
 }
 
 function isNonLatin(name: string): boolean {

@@ -1,3 +1,4 @@
+import { quote } from '../../../../support/text/json.js';
 import { list } from '../../../../support/text/list.js';
 import {
   type Gradebook,
@@ -9,8 +10,10 @@ import {
 import { pointsIn } from '../../points.js';
 import { COMMENT, TOTAL } from './basis.js';
 import type { EarlierTable } from './earlier-table.js';
-import type { MatchedRow } from './overrides.js';
+import type { LostRow } from './lost-cells.js';
+import { isEdited, type MatchedRow } from './matched-rows.js';
 import { rowSum } from './row-edits.js';
+import { isSavedFormOf } from './saved-text.js';
 
 const DOUBTS: Readonly<Record<NonNullable<KeptEdit['doubt']>, string>> = {
   origin: 'may be an old result and not your edit',
@@ -71,6 +74,37 @@ export function unknownColumnsWarning(
     ? undefined
     : `The table had no column for ${list(missing)}, and the numbers under ${list(withPoints)} ` +
         "were kept but not counted. If they are a part's points, move them to its column.";
+}
+
+export function ambiguousColumnWarnings({
+  ambiguousColumns,
+  headers,
+}: EarlierTable): readonly string[] {
+  return ambiguousColumns.map(
+    (title) =>
+      `The table has more than one column called ${quote(title)}. ` +
+      `Column ${headers.indexOf(title) + 1} was read, and any other was kept as an added column.`,
+  );
+}
+
+/** Returns a warning for each edited row that only its identifier connects with its student. */
+export function nameWarnings(rows: readonly MatchedRow[]): readonly string[] {
+  return rows.filter(isEdited).flatMap(({ row, student }) => {
+    const name = student?.student.name;
+    if (name === undefined || isSavedFormOf(row.name, name)) {
+      return [];
+    }
+    const naming = row.name === '' ? 'has no name' : `has the name ${quote(row.name)}`;
+    return [`The row for ${row.identifier} ${naming}, but its edits were given to ${name}.`];
+  });
+}
+
+export function lostCellsWarning(rows: readonly LostRow[]): string | undefined {
+  const entries = rows.map(({ name, cells }) => {
+    const texts = cells.map(({ title, text }) => `${title} ${quote(text)}`.trim());
+    return `${name || 'a row without a name'} (${list(texts)})`;
+  });
+  return rows.length > 0 ? `The new table lacks these entries: ${list(entries)}.` : undefined;
 }
 
 /**

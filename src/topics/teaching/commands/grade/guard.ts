@@ -1,0 +1,157 @@
+import { basename, dirname, join, resolve } from 'node:path';
+import { CommandError } from '../../../../commands/framework/command-error.js';
+import {
+  exists,
+  type Files,
+  ignoreSystemError,
+  realPathIn,
+  reasonOf,
+  unreadable,
+  unwritable,
+} from '../../../../commands/framework/host/files.js';
+import { bytesOf } from '../../../../support/input/bytes.js';
+
+/** A file that `grade` writes. */
+export interface Output {
+  readonly path: string;
+  readonly content: string | Uint8Array;
+  /** The file whose permissions it gets, if those are not its own. */
+  readonly like?: string;
+  /** Whether its folder is handed out to students, and so must not get any copies. */
+  readonly isHandedOut?: boolean;
+  /** Is called before the file is replaced, if no copy of it could be made. It may throw. */
+  readonly withoutCopy: () => Promise<unknown> | undefined;
+}
+
+export const BACKUP_FOLDER = '.sameview-backups';
+
+/**
+ * Writes all the files of one run of `grade`, and replaces none without a copy. It never asks who
+ * wrote a file, because even a table that `grade` wrote may be the only place that has an edit.
+ */
+export class Guard {
+  /** This run's folder of copies, by the folder that holds the hidden one. */
+  readonly #runFolders = new Map<string, Promise<string>>();
+  readonly #feedbackFolders = new Map<string, Promise<void>>();
+
+  /** @param table the grade table's file, next to which copies of feedback are kept too */
+  constructor(
+    readonly files: Files,
+    readonly table: string | undefined,
+  ) {}
+
+  /** @throws CommandError */
+  async write(output: Output): Promise<void> {
+    const { path, content, like } = output;
+    const bytes = typeof content === 'string' ? bytesOf(content) : content;
+
+    try {
+      const previous = await bytesToReplace(this.files, path);
+      if (previous !== undefined && previous.length > 0 && !isSameBytes(previous, bytes)) {
+        await this.#keepCopy(output, previous);
+      }
+    } catch (error) {
+      if (!(error instanceof CommandError)) {
+        throw error;
+      }
+      await output.withoutCopy();
+    }
+
+    await this.files.write(path, (sink) => sink.write(bytes), { like });
+  }
+
+  async #keepCopy(output: Output, bytes: Uint8Array): Promise<void> {
+    const { files } = this;
+    const home = this.#homeOf(output);
+
+    let copy = await this.#placeFor(output, home);
+    // One run may write a file twice, if two options name it.
+    if (await exists(files, copy)) {
+      this.#runFolders.delete(home);
+      copy = await this.#placeFor(output, home);
+    }
+    await files.write(copy, (sink) => sink.write(bytes), { like: output.like ?? output.path });
+  }
+
+  /** Returns the folder that holds the hidden one. */
+  #homeOf({ path, isHandedOut }: Output): string {
+    if (!isHandedOut) {
+      return dirname(path);
+    }
+    return this.table === undefined ? join(dirname(path), '..') : dirname(this.table);
+  }
+
+  /** Returns the path for a copy, after making its folder. */
+  async #placeFor({ path, isHandedOut }: Output, home: string): Promise<string> {
+    const { files } = this;
+    const run = await madeOnce(this.#runFolders, home, () => makeRunFolder(files, home));
+    if (!isHandedOut) {
+      return join(run, basename(path));
+    }
+
+    // The files in a private folder need not be private themselves.
+    const folder = join(run, basename(resolve(files.directory, dirname(path))));
+    await madeOnce(this.#feedbackFolders, folder, () =>
+      files.makeFolder(folder, { like: dirname(path) }),
+    );
+    return join(folder, basename(path));
+  }
+}
+
+/** Several files may be written at the same time, and they must share their folders. */
+function madeOnce<T>(made: Map<string, T>, key: string, make: () => T): T {
+  const value = made.get(key) ?? make();
+  made.set(key, value);
+  return value;
+}
+
+/** Makes the next numbered folder in the hidden folder, and that one too if it is missing. */
+async function makeRunFolder(files: Files, home: string): Promise<string> {
+  const hidden = join(home, BACKUP_FOLDER);
+  // In a student's project, a link could lead anywhere.
+  if ((await realPathIn(files, hidden)) !== join(await realPathIn(files, home), BACKUP_FOLDER)) {
+    throw unwritable(hidden, 'it is a symbolic link');
+  }
+  // Whoever may replace the files, such as another grader, must be able to add copies too.
+  if (!(await exists(files, hidden))) {
+    await files.makeFolder(hidden, { like: home });
+  }
+
+  const entries = await files.list(hidden).catch((error: unknown) => {
+    throw unwritable(hidden, reasonOf(error));
+  });
+  const names = entries.map(({ name }) => name);
+  if (!names.includes('.gitignore')) {
+    await files.write(join(hidden, '.gitignore'), (sink) => sink.write('*\n'));
+  }
+
+  const numbers = names.filter((name) => /^\d{1,9}$/.test(name)).map(Number);
+  const folder = join(hidden, `${numbers.reduce((a, b) => Math.max(a, b), 0) + 1}`);
+  await files.makeFolder(folder, { like: home });
+  return folder;
+}
+
+/**
+ * Returns undefined unless `path` is a regular file, and not the name of a stream.
+ * @throws CommandError if it cannot be read
+ */
+export async function bytesToReplace(files: Files, path: string): Promise<Uint8Array | undefined> {
+  const status = await files.status(path).catch(ignoreSystemError);
+  if (status?.kind !== 'file' || isStream(files, path)) {
+    return undefined;
+  }
+  return files.readWhole(path).catch((error: unknown) => {
+    throw unreadable(path, reasonOf(error));
+  });
+}
+
+/** Whether a path names an open stream, which the shell may have redirected to a regular file. */
+export function isStream({ directory }: Files, path: string): boolean {
+  return /^\/(?:dev\/std(?:in|out|err)|(?:dev|proc\/[\w-]+)\/fd\/\d+)$/.test(
+    resolve(directory, path),
+  );
+}
+
+function isSameBytes(first: Uint8Array, second: Uint8Array): boolean {
+  return first.length === second.length && first.every((byte, index) => byte === second[index]);
+}

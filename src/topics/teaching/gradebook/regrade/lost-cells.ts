@@ -1,0 +1,108 @@
+import { withoutFormatCharacters } from '../../../../support/text/escape.js';
+import { pointsIn } from '../../points.js';
+import { HEADERS } from '../grade-table.js';
+import { TOTAL } from './basis.js';
+import type { EarlierRow } from './earlier-table.js';
+import type { MatchedRow, MatchedTable } from './matched-rows.js';
+import { isSavedFormOf } from './saved-text.js';
+
+/** The typed cells of a row that the new table does not have. */
+export interface LostRow {
+  readonly name: string;
+  readonly cells: readonly Cell[];
+}
+
+interface Cell {
+  /** The title of its column. */
+  readonly title: string;
+  readonly text: string;
+  /** Whether `--overrides` keeps the cells of that column. */
+  readonly isEditable: boolean;
+}
+
+/**
+ * Compares the typed cells of a table with the table that replaces it.
+ * @param readNewTable reads that table as the next run will, and is only called if needed
+ */
+export async function lostCells(
+  before: MatchedTable,
+  readNewTable: () => Promise<MatchedTable | undefined>,
+): Promise<readonly LostRow[]> {
+  const knowsWrittenRows = before.rows.some(({ baseline }) => baseline);
+  const typedRows = before.matches
+    .map((matched) => {
+      const isAdded = knowsWrittenRows && matched.row.baseline === undefined;
+      const cells = [...editableCells(matched, before), ...typedFixedCells(matched.row, isAdded)];
+      return { matched, cells: cells.filter(({ text }) => text !== '') };
+    })
+    .filter(({ cells }) => cells.length > 0);
+  if (typedRows.length === 0) {
+    return [];
+  }
+
+  const after = await readNewTable();
+  const remaining = new Map(
+    after?.matches.map((matched) => [matched.student, remainingCells(matched, after)]),
+  );
+  return typedRows.flatMap(({ matched: { row, student }, cells }) => {
+    const kept = (student && remaining.get(student)) ?? [];
+    const lost = cells.filter((cell) => !kept.some((other) => isSameCell(cell, other)));
+    return lost.length > 0 ? [{ name: student?.student.name ?? row.name, cells: lost }] : [];
+  });
+}
+
+function editableCells({ row, edits }: MatchedRow, { ownColumns }: MatchedTable): readonly Cell[] {
+  const cells = [
+    ...edits.parts,
+    [HEADERS.total, edits.total] as const,
+    [HEADERS.comment, edits.comment] as const,
+    ...ownColumns.map((title, index) => [title, row.ownCells[index]] as const),
+  ];
+  return cells.map(([title, value = '']) => ({ title, text: `${value}`, isEditable: true }));
+}
+
+/** The cells that every run writes anew. */
+function fixedCells({ identifier, name, maximum, time }: EarlierRow): readonly Cell[] {
+  return [
+    { title: HEADERS.identifier, text: identifier, isEditable: false },
+    { title: HEADERS.name, text: name, isEditable: false },
+    { title: HEADERS.most, text: maximum, isEditable: false },
+    { title: HEADERS.time, text: time, isEditable: false },
+  ];
+}
+
+/** Without a record, nothing says whether a name, an identifier or a number was typed. */
+function typedFixedCells(row: EarlierRow, isAdded: boolean): readonly Cell[] {
+  const recordedMaximum = row.baseline?.entries.get(TOTAL)?.basis.maximum;
+  const written: Readonly<Record<string, string | undefined>> = {
+    [HEADERS.identifier]: row.recordedKey?.identifier,
+    [HEADERS.name]: row.recordedKey?.name,
+    [HEADERS.most]: (recordedMaximum ?? pointsIn(row.maximum) ?? '').toString(),
+    [HEADERS.time]: '',
+  };
+
+  return fixedCells(row).filter(({ title, text }) => {
+    const original = written[title] ?? text;
+    return isAdded || !(isSameText(text, original) || isSavedFormOf(text, original));
+  });
+}
+
+/** A score must still be an edit, but a comment may have become equal to the computed one. */
+function remainingCells(matched: MatchedRow, table: MatchedTable): readonly Cell[] {
+  const comment = { title: HEADERS.comment, text: matched.row.comment, isEditable: true };
+  return [...editableCells(matched, table), comment, ...fixedCells(matched.row)];
+}
+
+function isSameCell(first: Cell, second: Cell): boolean {
+  return isSameText(first.title, second.title) && isSameText(first.text, second.text);
+}
+
+/** A spreadsheet reformats numbers and drops leading zeros, and HTML changes white space. */
+function isSameText(first: string, second: string): boolean {
+  const essence = (text: string): string | number =>
+    pointsIn(text) ??
+    withoutFormatCharacters(text)
+      .replace(/^0+|\s/g, '')
+      .normalize();
+  return first === second || essence(first) === essence(second);
+}

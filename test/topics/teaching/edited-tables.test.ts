@@ -1,0 +1,244 @@
+import { parse } from 'csv-parse/sync';
+import { describe, expect, test } from 'vitest';
+import { sameview } from '../../app/cli/sameview.js';
+import { type FileTree, graded, withoutCopies } from './graded.js';
+
+const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
+const WRONG = PROOF.replace('~p1 000', '~p2 000');
+const PARTS = [{ name: 'proof', points: 4, model: { n: 3, f: 1, rounds: 1 } }];
+const roster = (second: string) => `name,number,login\nAda Stone,1,ada\n${second},2,bob\n`;
+const CLASS = {
+  'hw.json': JSON.stringify({
+    format: 'sameview/assignment',
+    version: 1,
+    title: 'HW',
+    parts: PARTS,
+  }),
+  'r.csv': roster('Jörg Süß'),
+  'in/ada/proof.chain': PROOF,
+  'in/bob/proof.chain': WRONG,
+};
+const PLAIN = 'grade hw.json in --roster r.csv -o g.csv';
+const IN_PLACE = `${PLAIN} --overrides g.csv`;
+
+type Rows = string[][];
+
+const rowsOf = (text: string): Rows => parse(text, { bom: true });
+const quoted = (cell: string) => `"${cell.replaceAll('"', '""')}"`;
+
+/** The files after a first run, and after `change` has edited the rows of the table. */
+async function edited(change: (rows: Rows) => Rows, course: FileTree = CLASS, line = IN_PLACE) {
+  const { written, text } = await graded(course, line);
+  const table = change(rowsOf(text('g.csv'))).map((row) => `${row.map(quoted).join(',')}\n`);
+  return { ...course, ...written, 'g.csv': table.join('') };
+}
+
+/** Types into the second student's row. */
+function typing(cells: Record<string, string>) {
+  return ([header = [], first = [], second = []]: Rows): Rows => [
+    header,
+    first,
+    header.map((title, i) => cells[title] ?? second[i]!),
+  ];
+}
+
+function withoutRecord({ '.g.csv.computed': _, ...files }: FileTree): FileTree {
+  return files;
+}
+
+describe('the identifier says whose row it is', () => {
+  test.each([
+    ['Joerg Suess', 'has the name "Joerg Suess", but its edits were given to Jörg Süß'],
+    ['Somebody Else', 'has the name "Somebody Else"'],
+    ['', 'has no name'],
+  ])('a row that is renamed to "%s" keeps its edits, with a warning', async (name, warning) => {
+    const files = await edited(typing({ 'Full name': name, proof: '3' }));
+    for (const given of [files, withoutRecord(files)]) {
+      const { totals, stdout } = await graded(given, IN_PLACE);
+      expect(totals).toEqual([4, 3]);
+      expect(stdout).toContain(warning);
+    }
+  });
+
+  test('a name that an encoding has damaged gets no warning', async () => {
+    const files = await edited(typing({ 'Full name': 'J?rg S??', proof: '3' }));
+    expect(withoutCopies((await graded(files, IN_PLACE)).written)).toHaveLength(2);
+  });
+
+  test.each(['Joerg Suess', 'Jörg Okafor'])('the roster may change a name to %s', async (name) => {
+    const files = { ...(await edited(typing({ proof: '3' }))), 'r.csv': roster(name) };
+    const { totals, stdout } = await graded(files, IN_PLACE);
+    expect(totals).toEqual([4, 3]);
+    expect(stdout).toContain(`"Jörg Süß", but its edits were given to ${name}`);
+  });
+
+  test('an identifier that goes to an unrelated name is an error until that name is typed', async () => {
+    const reassigned = { 'r.csv': roster('Mira Holt') };
+    const files = { ...(await edited(typing({ proof: '3' }))), ...reassigned };
+    expect((await graded(files, IN_PLACE)).stderr).toContain('identifier to "Mira Holt"');
+
+    const accepted = await edited(typing({ 'Full name': 'Mira Holt', proof: '3' }));
+    expect((await graded({ ...accepted, ...reassigned }, IN_PLACE)).totals).toEqual([4, 3]);
+  });
+
+  test("an edited row with another student's name is an error", async () => {
+    const files = await edited(typing({ 'Full name': 'Ada Stone', proof: '3' }));
+    expect((await graded(files, IN_PLACE)).exit).toBe(2);
+  });
+
+  test.each([
+    [['', 'Total', '12', '', '', '', '12', '']],
+    [['', 'Mean', '=AVERAGE(C2:C3)', '', '', '', '', '']],
+    [['', '', '4', '8', '0', '0', '4', '#DIV/0!']],
+  ])('the row %j is to be deleted', async (row) => {
+    const { stderr } = await graded(await edited((rows) => [...rows, row]), IN_PLACE);
+    expect(stderr).toContain('hint: delete the row');
+  });
+});
+
+describe('a comment', () => {
+  const greek = { ...CLASS, 'in/bob/proof.chain': PROOF.replace('~p1 000', '~p1 ä α') };
+
+  test.each([
+    ['question marks', (text: string) => text.replace(/[^ -~]/g, '?')],
+    ['UTF-8 read as Latin-1', (text: string) => Buffer.from(text).toString('latin1')],
+  ])('that was damaged by %s is no edit', async (_, damage) => {
+    const files = await edited((rows) => {
+      expect(rows[2]![5]).toContain('α');
+      return typing({ 'Feedback comments': damage(rows[2]![5]!) })(rows);
+    }, greek);
+    for (const given of [files, withoutRecord(files)]) {
+      expect((await graded(given, IN_PLACE)).stdout).not.toContain('Manual overrides');
+    }
+  });
+
+  test('in another script is kept without a record, even if the answer has changed', async () => {
+    const append = (rows: Rows) => typing({ 'Feedback comments': `${rows[2]![5]} Плохо` })(rows);
+    const files = { ...withoutRecord(await edited(append)), 'in/bob/proof.chain': PROOF };
+    expect((await graded(files, IN_PLACE)).text('g.csv')).toContain('Плохо');
+  });
+
+  test('reaches the feedback with its emoji, and without replacement characters', async () => {
+    const files = await edited(typing({ 'Feedback comments': '👩🏽‍🏫 \u200fجيد' }));
+    const { text } = await graded(files, `${IN_PLACE} --feedback out`);
+    expect(text('out/Jörg Süß.md')).toContain('👩🏽‍🏫 جيد');
+  });
+});
+
+describe('the columns', () => {
+  test.each([0, 2, 3, 6, 7, 8])('may include added scores at index %i', async (index) => {
+    for (const title of ['Grade', 'proof']) {
+      const insert = (rows: Rows) => rows.map((row, i) => row.toSpliced(index, 0, i ? '1' : title));
+      const { totals, text } = await graded(await edited(insert), IN_PLACE);
+      expect(totals).toEqual([4, 0]);
+      expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual([title, '1', '1']);
+    }
+  });
+
+  test('may end with a copy of the old totals, which is not taken for the real column', async () => {
+    const copy = (rows: Rows) =>
+      typing({ Grade: '3' })(rows).map((row, i) => [...row, rows[i]![2]!]);
+    expect((await graded(await edited(copy), IN_PLACE)).totals).toEqual([4, 3]);
+  });
+
+  test('may have their titles in any letter case', async () => {
+    const shout = ([header = [], ...rows]: Rows) => [header.map((it) => it.toUpperCase()), ...rows];
+    const files = await edited((rows) => shout(typing({ proof: '3' })(rows)));
+    const { totals, text } = await graded(files, IN_PLACE);
+    expect(totals).toEqual([4, 3]);
+    expect(rowsOf(text('g.csv'))[0]).toHaveLength(8);
+  });
+
+  test.each([PLAIN, IN_PLACE])('must not hide edits under a new title after "%s"', async (line) => {
+    const rename = (rows: Rows) => rows.with(0, rows[0]!.with(6, 'Exercise 1'));
+    const files = await edited((rows) => rename(typing({ proof: '3' })(rows)), CLASS, line);
+    expect((await graded(files, IN_PLACE)).stderr).toMatch(/"proof" is missing, and "Exercise 1"/);
+    expect((await graded(await edited(rename, CLASS, line), IN_PLACE)).totals).toEqual([4, 0]);
+  });
+
+  test('may lack a part, even if an added column has numbers', async () => {
+    const change = (rows: Rows) =>
+      rows.map((row, i) => [...row.toSpliced(6, 1), i ? '1' : 'Bonus']);
+    expect((await graded(await edited(change), IN_PLACE)).totals).toEqual([4, 0]);
+  });
+});
+
+describe('what a run says about losses', () => {
+  test.each([
+    ['Last modified (grade)', '4 Jan by Sam'],
+    ['Maximum Grade', '5'],
+    ['Full name', 'Jörg Süß (ill)'],
+  ])('includes what was typed under %s, without advice', async (title, cell) => {
+    const files = await edited(typing({ [title]: cell }));
+    const { stdout, text } = await graded(files, IN_PLACE);
+    expect(stdout).toContain(`lacks these entries: Jörg Süß (${title} "${cell}").\n`);
+    expect(text('g.csv.bak')).toBe(files['g.csv']);
+  });
+
+  test('includes a row with only a note', async () => {
+    const files = await edited((rows) => [...rows, ['', 'Ask about Mira']]);
+    expect((await graded(files, IN_PLACE)).stdout).toContain('(Full name "Ask about Mira")');
+  });
+
+  test('leaves out an edit that another table has too', async () => {
+    const files = await edited(typing({ proof: '3' }));
+    const { written } = await graded(
+      { ...files, 'ta.csv': files['g.csv'] },
+      `${PLAIN} --overrides ta.csv`,
+    );
+    expect(withoutCopies(written)).toEqual(['g.csv', '.g.csv.computed']);
+  });
+
+  test('includes the edits of all but the last of several tables', async () => {
+    const other = (await edited(typing({ 'Feedback comments': 'Late' })))['g.csv'];
+    const files = { ...(await edited(typing({ proof: '3' }))), 'ta.csv': other };
+    const { stdout, totals } = await graded(files, `${IN_PLACE} --overrides ta.csv`);
+    expect(totals).toEqual([4, 0]);
+    expect(stdout).toMatch(/reads only one table.*\n(.*\n)?.*Jörg Süß \(proof "3"\)/);
+  });
+
+  test("includes an export's comment, even if its grade is replaced too", async () => {
+    const exported =
+      'ID,Name,Status,Grade,Max,Open,Sent,Graded,Feedback comments\n' +
+      'Participant 2,bob,-,85,100,Yes,-,-,Extension agreed\n';
+    const { stdout } = await graded(
+      { ...CLASS, 'm.csv': exported },
+      'grade hw.json in --gradebook m.csv',
+    );
+    expect(stdout).toContain('replaces these comments in m.csv: bob ("Extension agreed")');
+  });
+});
+
+test.each([
+  [';', '0,5', ''],
+  [';', '0.5', ''],
+  ['\t', '0,5', ''],
+  [',', '0.5', '--language de'],
+])('a table with %j between cells and the score %s stays so', async (separator, score, option) => {
+  const line = `grade 7 in -n 3 -f 1 --exercises witness --overrides g.csv -o g.csv ${option}`;
+  const files = { 'in/ada/answer1.chain': PROOF };
+  const { written } = await graded(files, line);
+  const table = `Full name${separator}Grade\nada${separator}${score}\n`;
+  const { text } = await graded({ ...files, ...written, 'g.csv': table }, line);
+  expect(text('g.csv')).toContain(['ada', score, '1'].join(separator));
+});
+
+test('adding --language de still selects semicolons', async () => {
+  const line = 'grade 7 in -n 3 -f 1 --exercises witness --overrides g.csv -o g.csv';
+  const files = { 'in/ada/answer1.chain': PROOF };
+  const { written } = await graded(files, line);
+  const { text } = await graded({ ...files, ...written }, `${line} --language de`);
+  expect(text('g.csv')).toContain('Identifier;Full name');
+});
+
+test('no student is told that the instructor set a score that may be an old result', async () => {
+  const files = withoutRecord(await edited(typing({ proof: '4', Grade: '3' }), CLASS, PLAIN));
+  const line = `${IN_PLACE} --feedback out --reporter json`;
+  const first = await graded(files, line);
+  const second = await graded({ ...files, ...first.written }, line.replace(/json$/, 'junit'));
+
+  for (const { text, stdout } of [first, second]) {
+    expect(text('out/Jörg Süß.md').match(/taken from the grade table/g)).toHaveLength(2);
+    expect(text('out/Jörg Süß.md') + stdout).not.toMatch(/instructor/);
+  }
+});
