@@ -6,10 +6,11 @@ import {
   type TextEdit,
 } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import { adviseOn, withFix } from '../../proof/advice/advise.js';
+import { type Advice, chooseAdvice } from '../../proof/advice/choose-advice.js';
+import { diagnosisOf } from '../../proof/advice/diagnosis.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { MAX_DRAFT_LINES } from '../../proof/fix/draft.js';
-import { planNextStep } from '../../proof/next/plan-next-step.js';
+import type { NextStep } from '../../proof/next/next-step.js';
 import type { Diagnostic, Fix, FixEdit } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { checkText } from './chain-text.js';
@@ -58,20 +59,29 @@ async function offerAt(
   }
 
   const checked = await checkText(document.getText(), signal);
+  const advice = await adviceAt(checked, start);
+  if (advice === undefined || advice.kind === 'none') {
+    return undefined;
+  }
+  return advice.kind === 'next-line' ? nextLineOffer(advice.next, line) : fixOffer(advice.error);
+}
+
+/** Returns the advice that `check --next --fix` follows, but for the error at the cursor. */
+async function adviceAt(checked: CheckedChain, start: Position): Promise<Advice | undefined> {
+  const request = { searchesFix: true, plans: 'line', addsStatement: true } as const;
   if (checked.status !== 'rejected') {
-    return nextLineOffer(checked, line);
+    return checked.status === 'unfinished' ? chooseAdvice(checked, request) : undefined;
   }
 
-  const advice = await adviseOn(checked);
-  const onLine = advice.diagnostics.filter((it) => it.at?.line === line);
+  const diagnosis = await diagnosisOf(checked);
+  const onLine = diagnosis.diagnostics.filter(({ at }) => at?.line === start.line + 1);
   // An error about a witness starts one column after its sign.
-  const error = onLine.findLast((it) => it.at && it.at.column <= start.character + 2) ?? onLine[0];
+  const error = onLine.findLast(({ at }) => at && at.column <= start.character + 2) ?? onLine[0];
   if (error === undefined) {
     return undefined;
   }
-  const index = advice.diagnostics.indexOf(error);
-  const offer = fixOffer(await withFix(advice, index));
-  return offer ?? (index === 0 ? nextLineOffer(checked, line) : undefined);
+  const errorIndex = diagnosis.diagnostics.indexOf(error);
+  return chooseAdvice({ ...checked, diagnosis }, { ...request, errorIndex });
 }
 
 function fixOffer({ hint = '', fix }: Diagnostic): Offer | undefined {
@@ -82,8 +92,7 @@ function fixOffer({ hint = '', fix }: Diagnostic): Offer | undefined {
  * Editors list titles unasked, so this one does not quote the line. It is not the preferred action
  * either, which an editor may apply automatically.
  */
-async function nextLineOffer(checked: CheckedChain, line: number): Promise<Offer | undefined> {
-  const next = await planNextStep(checked, { withLine: true });
+function nextLineOffer(next: NextStep | undefined, line: number): Offer | undefined {
   if (!next?.fix || line < next.at.line) {
     return undefined;
   }

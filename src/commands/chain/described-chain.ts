@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { firstErrorOf } from '../../proof/advice/advise.js';
+import { firstErrorOf } from '../../proof/advice/diagnosis.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import type { ValidChain } from '../../proof/check/checked-chain.js';
 import { expansionOf, keepAll, MAX_WRITTEN } from '../../proof/check/expansion.js';

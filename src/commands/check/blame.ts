@@ -1,6 +1,6 @@
-import type { ChainAdvice } from '../../proof/advice/advise.js';
+import type { Diagnosis } from '../../proof/advice/diagnosis.js';
 import { checkAgain } from '../../proof/advice/pieces.js';
-import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
+import type { RejectedChain } from '../../proof/check/checked-chain.js';
 import { isForbiddenGap, positionOf, underlyingFault } from '../../proof/faults/faults.js';
 import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';
 import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
@@ -17,7 +17,7 @@ export interface Blame {
 
 /** Calls a chain with a forbidden gap unfinished, unless that gap is known to be false. */
 export async function blameGap(
-  { shown, isInPieces, hasCause }: ChainAdvice,
+  { shown, isInPieces, causes: [cause] }: Diagnosis,
   diagnostic: Diagnostic,
   { isWholeBound }: Requirement,
   { hints }: VerdictSettings,
@@ -35,7 +35,7 @@ export async function blameGap(
   const summary = 'the proof is unfinished, because it has a gap';
   const isTrue = gap !== undefined && gap.noChain === undefined;
   // `check` forbids gaps only where someone may be grading, so it does not give the answer away.
-  if (!isTrue || !isWholeBound || hasCause || diagnostic.fix) {
+  if (!isTrue || !isWholeBound || cause || diagnostic.fix) {
     return { diagnostic, summary };
   }
 
@@ -60,38 +60,7 @@ async function decidedGapAt(
   return instances.find((gap) => gap.noChain) ?? instances[0];
 }
 
-/** Blames a range of sizes if the chain's executions have the inputs for one other size. */
-export async function blameFixedSize(
-  { shown, diagnostics: [diagnostic] }: ChainAdvice,
-  { replacedProcesses }: Requirement,
-): Promise<Blame | undefined> {
-  const { source } = shown;
-  const size = misfitLengthIn(shown);
-  if (replacedProcesses === undefined || source === undefined || size === undefined) {
-    return undefined;
-  }
-
-  // Inputs such as 0^{n-1} have the wrong length for every size.
-  const { model } = source.options.requirements ?? {};
-  const requirements = { model: model && { ...model, n: size } };
-  const atOwnSize = await checkAgain(source, { requirements, processes: size, gaps: 'reject' });
-  if (atOwnSize.model === undefined || misfitLengthIn(atOwnSize) !== undefined) {
-    return undefined;
-  }
-
-  const message = `this chain is only for n=${size}, but the range includes n=${replacedProcesses}`;
-  const hint =
-    `use -n ${size} for the file as it is, or write its executions in terms of n, ` +
-    'as in 0^n or α^n';
-  return { diagnostic: { ...diagnostic, message, hint }, summary: 'the chain is for another size' };
-}
-
-/** The number of inputs in the first invalid execution, if that number is what is wrong. */
-function misfitLengthIn(checked: CheckedChain): number | undefined {
-  const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
-  if (fault === undefined || fault.kind === 'demand') {
-    return undefined;
-  }
-  const cause = fault.kind === 'rejected' ? fault.rejected.fault : fault.cause?.fault;
-  return cause?.code === 'execution.inputs-length' ? cause.found : undefined;
+/** Adds a clause to a diagnostic's hint. */
+export function withExtraHint(diagnostic: Diagnostic, hint: string): Diagnostic {
+  return { ...diagnostic, hint: diagnostic.hint ? `${diagnostic.hint}; ${hint}` : hint };
 }

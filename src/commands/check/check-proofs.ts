@@ -4,7 +4,7 @@ import type { Context } from '../framework/host/context.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
-import { type CheckedProofs, checkFound, namesStatement } from './checkers.js';
+import { type CheckedProof, type CheckedProofs, checkFound } from './checkers.js';
 import {
   attemptEach,
   distinctErrors,
@@ -97,13 +97,13 @@ export async function checkProof(
   context: Context,
   proof: FoundProof<OrByzantine<Requirement>>,
   request: CheckRequest,
-): Promise<CheckedProofs> {
+): Promise<CheckedProof> {
   if (request.range) {
     const { checkSizes } = await import('./check-sizes.js');
     return checkSizes(context, proof, request, request.range);
   }
   const answer = await checkFound(context, proof, request.settings);
-  return { ...answer, reports: [answer.data], namesStatement: () => namesStatement(answer) };
+  return { ...answer, reports: [answer.data], advice: answer.advice ? [answer.advice] : [] };
 }
 
 function combinedAnswer(

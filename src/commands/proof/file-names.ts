@@ -5,7 +5,7 @@ import { explainExecutionFault } from '../../model/notation/explain-execution.js
 import { modelValues } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import { formatName, formatPattern } from '../../model/notation/pattern.js';
-import { firstErrorOf } from '../../proof/advice/advise.js';
+import { firstErrorOf } from '../../proof/advice/diagnosis.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { someNames } from '../../proof/check/known-names.js';

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import { adviseOn, withFix } from '../../../src/proof/advice/advise.js';
+import { firstErrorWithFix } from '../../../src/proof/advice/choose-advice.js';
+import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import type { ChainRequirements } from '../../../src/proof/requirements/requirements.js';
 import { NeighbourIndex } from '../../../src/proof/statements/neighbours.js';
@@ -19,7 +20,9 @@ async function errorIn(
   requirements: ChainRequirements = {},
 ): Promise<Diagnostic | undefined> {
   const checked = await checkChain(lines.join('\n'), { requirements, gaps: 'check' });
-  return checked.status === 'rejected' ? withFix(await adviseOn(checked)) : undefined;
+  return checked.status === 'rejected'
+    ? firstErrorWithFix(checked, await diagnosisOf(checked))
+    : undefined;
 }
 
 const fixed = (lines: readonly string[], error: Diagnostic | undefined): readonly string[] =>

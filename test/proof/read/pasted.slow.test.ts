@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../../src/app/cli/index.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { SPELLINGS } from '../../../src/model/notation/signs.js';
-import { adviseOn } from '../../../src/proof/advice/advise.js';
+import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { readChain } from '../../../src/proof/check/library.js';
 import { plainNotation } from '../../../src/proof/read/markup.js';
@@ -99,7 +99,7 @@ async function firstError(text: string) {
     gaps: 'decide',
     all: true,
   });
-  const all = checked.status === 'rejected' ? (await adviseOn(checked)).diagnostics : [];
+  const all = checked.status === 'rejected' ? (await diagnosisOf(checked)).diagnostics : [];
   return all.find((it) => it.code === 'format.syntax');
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { adviseOn } from '../../../src/proof/advice/advise.js';
+import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { isBounded } from '../../../src/proof/statements/instances.js';
 import { draws, law } from '../../law.js';
@@ -113,7 +113,7 @@ law([execution, execution, fc.array(condition, { maxLength: 2 })], { numRuns: dr
       return expect(solutions(conditions).flat(), text).toContain(VALUES.at(-1));
     if (checked.status !== 'rejected')
       return expect(found, text).toMatchObject(summaryOf(expected));
-    const { message } = (await adviseOn(checked)).diagnostics[0]!;
+    const { message } = (await diagnosisOf(checked)).diagnostics[0]!;
     // If such variables have no instance up to their cap, the error says that it has stopped there.
     if (/values that were tried/.test(message) && expected.length > 0)
       return expect(solutions(conditions).flat(), text).toContain(VALUES.at(-1));

@@ -1,5 +1,5 @@
 import { briefExecution } from '../../../src/model/notation/notation.js';
-import { adviseOn } from '../../../src/proof/advice/advise.js';
+import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import type { ChainCheckOptions } from '../../../src/proof/check/options.js';
 
@@ -18,7 +18,7 @@ export async function outcomeOf(
   });
   switch (checked.status) {
     case 'rejected': {
-      const diagnostics = (await adviseOn(checked)).diagnostics;
+      const diagnostics = (await diagnosisOf(checked)).diagnostics;
       const texts = diagnostics.map((it) => `${it.code} on line ${it.at?.line}: ${it.message}`);
       return `rejected ${texts.join('; ')}`;
     }

@@ -138,7 +138,7 @@ async function explainError({
     return { diagnostic };
   }
 
-  const { firstErrorOf } = await import('../../../proof/advice/advise.js');
+  const { firstErrorOf } = await import('../../../proof/advice/diagnosis.js');
   return {
     diagnostic: await firstErrorOf(checked, renumberingOf(checked)),
     falseStep: falseStepOf(checked.faulty),

@@ -1,12 +1,12 @@
 import { isUnanimous } from '../../kernel/model/execution.js';
-import { checkAgain } from '../../proof/advice/pieces.js';
-import type { RejectedChain } from '../../proof/check/checked-chain.js';
-import { inserting, linesIn, MAX_DRAFT_LINES } from '../../proof/fix/draft.js';
-import { type DraftTerm, draftTerms, termIndexAt } from '../../proof/fix/draft-terms.js';
-import { EditGate } from '../../proof/fix/gate.js';
-import { validSteps } from '../../proof/next/valid-steps.js';
 import type { Diagnostic, FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines, fixOf } from '../../support/input/fix.js';
+import { checkAgain } from '../advice/pieces.js';
+import type { RejectedChain } from '../check/checked-chain.js';
+import { validSteps } from '../next/valid-steps.js';
+import { inserting, linesIn, MAX_DRAFT_LINES } from './draft.js';
+import { type DraftTerm, draftTerms, termIndexAt } from './draft-terms.js';
+import { EditGate } from './gate.js';
 
 /**
  * If a chain is a whole proof before its first error, returns the fix that turns the later steps

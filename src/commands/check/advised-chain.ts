@@ -1,0 +1,71 @@
+import { type Advice, type AdviceRequest, chooseAdvice } from '../../proof/advice/choose-advice.js';
+import type { CheckedChain } from '../../proof/check/checked-chain.js';
+import { withNextStep } from '../../report/chain/next-step.js';
+import type { Context } from '../framework/host/context.js';
+import type { InputFile } from '../framework/input/input.js';
+import { verdictOn } from './chain-verdict.js';
+import type { CheckerAnswer } from './checker-answer.js';
+import { diagnosed, rejectedAnswer } from './rejected-chain.js';
+import type { CheckerSettings } from './request.js';
+import type { Requirement } from './requirement.js';
+import { isInQuotes } from './warnings.js';
+
+/** Returns the answer for a chain that is not a finished proof: its verdict, and what to do next. */
+export async function advisedAnswer(
+  context: Context,
+  file: InputFile,
+  checked: CheckedChain,
+  requirement: Requirement,
+  settings: CheckerSettings,
+): Promise<CheckerAnswer> {
+  const chain =
+    checked.status === 'rejected' ? await diagnosed(file, checked, requirement, settings) : checked;
+  const advice = await chooseAdvice(chain, adviceRequestFor(file, settings));
+
+  const wording = { ...settings, hasGoals: advice.next !== undefined };
+  const verdict =
+    chain.status === 'rejected'
+      ? await rejectedAnswer(file, chain, advice, requirement, wording)
+      : verdictOn(file, chain, requirement, wording);
+
+  const note = settings.next && noteOnNextLine(file, advice, verdict, settings);
+  if (note) {
+    await context.note(`note: ${note}\n`);
+  }
+  return { ...(advice.next ? withNextStep(verdict, advice.next) : verdict), advice };
+}
+
+function adviceRequestFor(file: InputFile, settings: CheckerSettings): AdviceRequest {
+  const { hints, next, searchesFix, addsStatement } = settings;
+  if (hints === 'few' || isInQuotes(file)) {
+    return { searchesFix, plans: 'nothing' };
+  }
+  return { searchesFix, addsStatement, plans: next ? 'line' : 'goals' };
+}
+
+/** Says why `--next` shows neither a line nor a fix, or what its line cannot repair. */
+function noteOnNextLine(
+  file: InputFile,
+  advice: Advice,
+  { data }: CheckerAnswer,
+  { hints }: CheckerSettings,
+): string | undefined {
+  const [error] = data.diagnostics;
+  if (advice.kind === 'next-line' && error?.at && error.code.startsWith('execution.')) {
+    return (
+      `the execution on line ${error.at.line} does not exist in this model, so no added ` +
+      'line can lead to it; change it or delete it'
+    );
+  }
+  if (advice.kind !== 'none') {
+    return undefined;
+  }
+
+  if (hints === 'few') {
+    return '--next has no effect with --hints few';
+  }
+  if (isInQuotes(file)) {
+    return '--next continues a file, but not a chain in quotes';
+  }
+  return `--next found no next line for ${file.name}; ${advice.obstacle}`;
+}

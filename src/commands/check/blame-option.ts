@@ -1,0 +1,108 @@
+import type { Diagnosis } from '../../proof/advice/diagnosis.js';
+import { checkAgain } from '../../proof/advice/pieces.js';
+import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
+import { isForbiddenGap, positionOf } from '../../proof/faults/faults.js';
+import { readableText } from '../../support/input/bytes.js';
+import type { Input } from '../../support/input/input.js';
+import { Reading } from '../../support/input/reading.js';
+import { type Blame, withExtraHint } from './blame.js';
+import type { Requirement } from './requirement.js';
+
+/** Returns the first error with a hint about the command line, if another one would avoid it. */
+export async function blameOption(
+  diagnosis: Diagnosis,
+  input: Input,
+  requirement: Requirement,
+): Promise<Blame | undefined> {
+  const fixedSize = await blameFixedSize(diagnosis, requirement);
+  if (fixedSize) {
+    return fixedSize;
+  }
+
+  const { shown, diagnostics, causes } = diagnosis;
+  const [diagnostic] = diagnostics;
+  const [fault] = shown.faulty.faults;
+  const { expectsHeader, isStrict } = input.reading;
+
+  const lacksModel = fault.kind === 'unreadable' && fault.lacksModel && causes[0] === undefined;
+  if (lacksModel && expectsHeader) {
+    return { diagnostic: { ...diagnostic, hint: `${diagnostic.hint}, or pass -n and -f` } };
+  }
+
+  const aboutStrict = isStrict ? await strictHint(shown, input, requirement) : undefined;
+  return aboutStrict ? { diagnostic: withExtraHint(diagnostic, aboutStrict) } : undefined;
+}
+
+/** Blames a range of sizes if the chain's executions have the inputs for one other size. */
+async function blameFixedSize(
+  { shown, diagnostics: [diagnostic] }: Diagnosis,
+  { replacedProcesses }: Requirement,
+): Promise<Blame | undefined> {
+  const { source } = shown;
+  const size = misfitLengthIn(shown);
+  if (replacedProcesses === undefined || source === undefined || size === undefined) {
+    return undefined;
+  }
+
+  // Inputs such as 0^{n-1} have the wrong length for every size.
+  const { model } = source.options.requirements ?? {};
+  const requirements = { model: model && { ...model, n: size } };
+  const atOwnSize = await checkAgain(source, { requirements, processes: size, gaps: 'reject' });
+  if (atOwnSize.model === undefined || misfitLengthIn(atOwnSize) !== undefined) {
+    return undefined;
+  }
+
+  const message = `this chain is only for n=${size}, but the range includes n=${replacedProcesses}`;
+  const hint =
+    `use -n ${size} for the file as it is, or write its executions in terms of n, ` +
+    'as in 0^n or α^n';
+  return { diagnostic: { ...diagnostic, message, hint }, summary: 'the chain is for another size' };
+}
+
+/** The number of inputs in the first invalid execution, if that number is what is wrong. */
+function misfitLengthIn(checked: CheckedChain): number | undefined {
+  const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
+  if (fault === undefined || fault.kind === 'demand') {
+    return undefined;
+  }
+  const cause = fault.kind === 'rejected' ? fault.rejected.fault : fault.cause?.fault;
+  return cause?.code === 'execution.inputs-length' ? cause.found : undefined;
+}
+
+/** Returns a hint if the chain has its first error only because of `--strict`. */
+async function strictHint(
+  chain: RejectedChain,
+  input: Input,
+  { isWholeBound }: Requirement,
+): Promise<string | undefined> {
+  const [fault] = chain.faulty.faults;
+  if (isForbiddenGap(fault)) {
+    return isWholeBound ? undefined : '--strict forbids gaps, unless you add --allow-gaps';
+  }
+  if (fault.kind !== 'unreadable') {
+    return undefined;
+  }
+  if (lacksHeader(input)) {
+    return '--strict forbids lenient syntax, such as a missing header';
+  }
+
+  const { source } = chain;
+  if (source === undefined) {
+    return undefined;
+  }
+  const reading = new Reading(false, source.reading.first);
+  const lenient = await checkAgain({ ...source, reading }, { all: false });
+  const other = lenient.status === 'rejected' ? lenient.faulty.faults[0] : undefined;
+  const isStillWrong =
+    other?.kind === 'unreadable' && positionOf(other)?.line === positionOf(fault)?.line;
+  return isStillWrong ? undefined : 'this is only an error because --strict forbids lenient syntax';
+}
+
+const LINK_SIGN = /[~≈]|\\sim/;
+/** The start of a header, or the zero byte of a binary file. */
+const HEADER_OR_BINARY = /sameview|\0/i;
+
+function lacksHeader({ isJson, head }: Input): boolean {
+  const start = readableText(head);
+  return !isJson && LINK_SIGN.test(start) && !HEADER_OR_BINARY.test(start);
+}

@@ -1,0 +1,23 @@
+import type { CheckedSource } from '../check/checked-chain.js';
+import type { ChainRequest } from '../requirements/requirements.js';
+import { diagnosisOf } from './diagnosis.js';
+import { errorFix, type FixedError } from './error-fix.js';
+import { checkAgain } from './pieces.js';
+
+/**
+ * Returns the fix for a text that does not reach the end of the proof. Such a text has no error,
+ * so it is checked once more as `verify` would, with the claim that it proves the bound.
+ */
+export async function fixUnderClaim(source: CheckedSource): Promise<FixedError | undefined> {
+  const { otherSizes } = source.options;
+  const checked = await checkAgain(source, {
+    ...claimingBound(source.options),
+    otherSizes: otherSizes && (() => otherSizes().map(claimingBound)),
+    gaps: 'reject',
+  });
+  return checked.status === 'rejected' ? errorFix(await diagnosisOf(checked), 0) : undefined;
+}
+
+function claimingBound(request: ChainRequest): ChainRequest {
+  return { ...request, requirements: { ...request.requirements, claim: 'bound' } };
+}

@@ -1,0 +1,66 @@
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
+import type { ChainFault } from '../faults/faults.js';
+import { draftOf } from '../fix/draft.js';
+import { findFix, type TriedFix } from '../fix/find-fix.js';
+import { type HintedFix, hintedFix } from '../fix/hinted-fix.js';
+import type { FaultCause } from './cause.js';
+import type { Diagnosis } from './diagnosis.js';
+import { remedyEdits } from './remedy.js';
+
+/** An error with the edit that removes it, and a hint that introduces that edit. */
+export type FixedError = Diagnostic & Required<Pick<Diagnostic, 'fix'>>;
+
+/**
+ * Returns the error with this index and its fix, if there is one. The fix is the edit that the hint
+ * spells out, unless the search finds another that completes the proof.
+ */
+export async function errorFix(
+  { shown, diagnostics, causes }: Diagnosis,
+  index: number,
+): Promise<FixedError | undefined> {
+  const diagnostic = diagnostics[index];
+  const fault = shown.faulty.faults[index];
+  const cause = causes[index];
+  if (!diagnostic || !fault) {
+    return undefined;
+  }
+
+  const hinted = await tryHint(shown, fault, cause);
+  // A new statement would hide a typo in an old one, so it is only the second choice.
+  const isSettled = hinted?.completesProof && !mayLackLink(diagnostic);
+  const found = isSettled ? undefined : await findFix(shown, fault);
+
+  if (hinted && !found?.completesProof) {
+    const { fix, outcome } = hinted;
+    return { ...diagnostic, ...(outcome && { hint: `${diagnostic.hint}. ${outcome}` }), fix };
+  }
+  return found && { ...diagnostic, hint: hintFor(found, cause, diagnostic), fix: found.fix };
+}
+
+/** Tries the edit that the cause spells out, or else the one that the reader's hint does. */
+async function tryHint(
+  checked: RejectedChain,
+  fault: ChainFault,
+  cause: FaultCause | undefined,
+): Promise<HintedFix | undefined> {
+  const hasEdits = cause ? cause.edits : fault.kind === 'unreadable' && fault.remedy;
+  const draft = hasEdits && draftOf(checked, fault);
+  const edits = draft && (cause?.edits ?? remedyEdits(draft));
+  return edits ? hintedFix(draft, edits) : undefined;
+}
+
+/** The hint above an edit that the search has found. It gives no advice that the edit ignores. */
+function hintFor(
+  { hint, addsLinks, isGuess }: TriedFix,
+  cause: FaultCause | undefined,
+  diagnostic: Diagnostic,
+): string {
+  // Why links are missing still applies, but the edit has its own way to supply them.
+  if (cause?.reason && (addsLinks || mayLackLink(diagnostic))) {
+    return `${cause.reason}. ${capitalize(hint)}`;
+  }
+  // The author may have meant what they wrote, so a guessed typo is only an alternative.
+  return cause && isGuess ? `${cause.hint}. Or ${hint}` : hint;
+}
