@@ -1,9 +1,11 @@
 import type { Answer } from '../report/answer.js';
 import { statusNote } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
+import { length } from '../similarity/chain/derivation.js';
 import { isIncomplete } from '../support/input/code-kinds.js';
+import { grouped, groupedCount } from '../support/text/count.js';
 import { chainText } from './chain/chain-text.js';
-import { describedChain } from './chain/described-chain.js';
+import { type DescribedChain, describedChain } from './chain/described-chain.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
@@ -93,7 +95,7 @@ async function expandFile(
       outcome: 'holds',
       document,
       facts: () => ({ ...document.facts?.(), status }),
-      stderr: () => statusNote(status),
+      stderr: () => (status === 'sketch' ? filledNote(expanded) : statusNote(status)),
     };
   }
   const { diagnostic } = expanded;
@@ -103,4 +105,14 @@ async function expandFile(
     findings: [{ source: file.name, diagnostic }],
     stderr: ({ style }) => `${renderDiagnostic(diagnostic, file.name, style)}\n`,
   };
+}
+
+/** The output has no gaps any more, so the note says how much of it is the author's own work. */
+function filledNote({ chain, steps, gaps = [] }: DescribedChain): string {
+  const written = steps.length - 1 - gaps.length;
+  const total = length(chain.derivation);
+  return (
+    `note: the input is only a sketch, so sameview filled ${groupedCount(gaps.length, 'gap')}; ` +
+    `its author wrote ${grouped(written)} of the ${groupedCount(total, 'link')}\n`
+  );
 }

@@ -85,7 +85,8 @@ async function adviceAt(checked: CheckedChain, start: Position): Promise<Advice 
 }
 
 function fixOffer({ hint = '', fix }: Diagnostic): Offer | undefined {
-  return fix && { title: capitalize(hint), isPreferred: true, fix };
+  const startsWithName = /^(p\d|\S*[_^])/.test(hint);
+  return fix && { title: startsWithName ? hint : capitalize(hint), isPreferred: true, fix };
 }
 
 /**

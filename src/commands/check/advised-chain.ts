@@ -1,6 +1,6 @@
 import { type Advice, type AdviceRequest, chooseAdvice } from '../../proof/advice/choose-advice.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
-import { withNextStep } from '../../report/chain/next-step.js';
+import { withCompletion, withNextStep } from '../../report/chain/next-step.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { verdictOn } from './chain-verdict.js';
@@ -32,7 +32,15 @@ export async function advisedAnswer(
   if (note) {
     await context.note(`note: ${note}\n`);
   }
-  return { ...(advice.next ? withNextStep(verdict, advice.next) : verdict), advice };
+  return { ...withAdviceBelow(verdict, advice), advice };
+}
+
+/** A fix is part of its error, so only the other advice is added to the verdict. */
+function withAdviceBelow(verdict: CheckerAnswer, advice: Advice): CheckerAnswer {
+  if (advice.kind === 'completion') {
+    return withCompletion(verdict, advice.error);
+  }
+  return advice.next ? withNextStep(verdict, advice.next) : verdict;
 }
 
 function adviceRequestFor(file: InputFile, settings: CheckerSettings): AdviceRequest {

@@ -28,5 +28,5 @@ export function breakOffCause(
   const last = lines.findLastIndex((line) => line.trim() !== '');
   const end = lines[last]?.length;
   const edits = statement && end ? [inserting(last + 1, end, `\n${statement}`)] : undefined;
-  return { hint: advice.join('; '), reason: advice[0], edits };
+  return { hint: advice.join('; '), reason: advice[0], edits, isSecondChoice: true };
 }

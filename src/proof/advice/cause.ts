@@ -8,6 +8,10 @@ export interface FaultCause {
   readonly reason?: string | undefined;
   /** The edits that do what the hint says. They have not been tried yet. */
   readonly edits?: readonly FixEdit[] | undefined;
+  /** Set if those edits could hide a typo, so that an edit which completes the proof beats them. */
+  readonly isSecondChoice?: true;
+  /** Set if the reason is worth knowing above any edit, and not only above one that adds links. */
+  readonly isAlwaysNamed?: true;
   /** Set if no edit can help, so that any fix would lead away from the proof. */
   readonly isBeyondFix?: true;
 }

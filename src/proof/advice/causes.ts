@@ -22,7 +22,9 @@ import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
 import { colonCause } from './list-sign.js';
 import { fewerRoundsCause, noProofCause } from './other-size.js';
+import { forgottenReceiverCause, withReceiverAsWitness } from './receivers.js';
 import { secondCrashCause } from './second-crash.js';
+import { skippedBetaCause } from './skipped-beta.js';
 import { slideNotationHint } from './slide-notation.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
@@ -51,7 +53,12 @@ export async function causesOf(
         deadEnd ?? plainCause(roundIndexHint(checked, lines)) ?? breakOffCause(statements, lines)
       );
     const numbering = plainCause(draft && numberingHint(draft, renumbering));
-    return numbering ?? deadEnd ?? ofText ?? linkCause(fault, checked);
+    return (
+      numbering ??
+      deadEnd ??
+      ofText ??
+      withReceiverAsWitness(linkCause(fault, checked), fault, checked)
+    );
   };
   return Promise.all(faulty.faults.map((fault, i) => causeOf(fault, i === 0)));
 }
@@ -67,7 +74,9 @@ async function causeInWholeText(draft: FaultyDraft): Promise<FaultCause | undefi
     secondCrashCause(draft) ??
     (await noProofCause(draft)) ??
     (await fewerRoundsCause(draft)) ??
-    (await colonCause(draft))
+    (await colonCause(draft)) ??
+    skippedBetaCause(draft) ??
+    forgottenReceiverCause(draft)
   );
 }
 
@@ -176,7 +185,7 @@ function unrestoredCause(
   );
   return causeWith(
     `${name} was not restored`,
-    `before p${next + first} fails, deliver its lost messages again, with one change per link`,
+    `before p${next + first} fails, deliver its lost messages again, one at a time`,
   );
 }
 
@@ -198,7 +207,7 @@ function newInputCause(
     );
   if (failuresName(model!) === 'message-loss') return undefined;
   const reason = `the others hear ${name}'s new input`;
-  return { hint: `${reason}, so silence ${name} first, with one change per link`, reason };
+  return { hint: `${reason}, so silence ${name} first, one message at a time`, reason };
 }
 
 /** One process notices a lost message, and tells the others in the next round. */

@@ -1,3 +1,4 @@
+import { isPlainConsensus } from '../../model/problem/question.js';
 import { once } from '../../support/collections/lazy.js';
 import type { Diagnostic, Fix } from '../../support/input/diagnostic.js';
 import type { CheckedChain, RejectedChain } from '../check/checked-chain.js';
@@ -66,7 +67,7 @@ export async function chooseAdvice(chain: DiagnosedChain, request: AdviceRequest
 
   // 4. What a valid text still lacks. Otherwise there is no edit, but there may be open goals.
   const completion = await completionFor(chain, request);
-  return completion ? { kind: 'completion', error: completion, next: planned.next } : planned;
+  return completion ? { kind: 'completion', error: completion } : planned;
 }
 
 /** Returns a chain's first error with the chosen fix, for a page that plans the way on by itself. */
@@ -127,14 +128,18 @@ async function leavesOutLinks(chain: DiagnosedChain, { edits }: Fix): Promise<bo
 /** Returns the fix that a valid but unfinished text gets if the bound is required of it. */
 async function completionFor(
   chain: DiagnosedChain,
-  { searchesFix, addsStatement }: AdviceRequest,
+  { searchesFix, addsStatement, plans }: AdviceRequest,
 ): Promise<FixedError | undefined> {
   if (chain.status !== 'unfinished' || !searchesFix) {
     return undefined;
   }
   const { claim, from, to } = chain.requirements;
   const hasOwnGoal = (claim ?? from ?? to) !== undefined;
-  if (hasOwnGoal || !addsStatement || chain.statements?.missingStatement() === undefined) {
+  const lacksStatement = addsStatement && chain.statements?.missingStatement() !== undefined;
+  // The planner knows only consensus, so for another problem, this is the only advice.
+  const { problem } = chain.model;
+  const hasNoPlan = plans !== 'nothing' && problem !== undefined && !isPlainConsensus(problem);
+  if (hasOwnGoal || !(lacksStatement || hasNoPlan)) {
     return undefined;
   }
 

@@ -28,8 +28,7 @@ export async function errorFix(
   }
 
   const hinted = await tryHint(shown, fault, cause);
-  // A new statement would hide a typo in an old one, so it is only the second choice.
-  const isSettled = hinted?.completesProof && !mayLackLink(diagnostic);
+  const isSettled = hinted?.completesProof && !cause?.isSecondChoice;
   const found = isSettled ? undefined : await findFix(shown, fault);
 
   if (hinted && !found?.completesProof) {
@@ -62,5 +61,8 @@ function hintFor(
     return `${cause.reason}. ${capitalize(hint)}`;
   }
   // The author may have meant what they wrote, so a guessed typo is only an alternative.
-  return cause && isGuess ? `${cause.hint}. Or ${hint}` : hint;
+  if (cause && isGuess) {
+    return `${cause.hint}. Or ${hint}`;
+  }
+  return cause?.isAlwaysNamed ? `${cause.reason}. ${capitalize(hint)}` : hint;
 }

@@ -121,10 +121,11 @@ export function explainLinkFault(
     const shown =
       'witness' in fault ? [comparisons[fault.witness]!] : comparisons.slice(0, MAX_SHOWN);
     const message = shown.map((it) => whyNoWitness(model, executions, it, { first })).join('; ');
-    return { message, hint: witnessHint(comparisons, first) ?? NO_WITNESS };
+    return { message, hint: witnessHint(comparisons, first) ?? noWitnessHint(comparisons, first) };
   }
   if (fault.code === 'link.no-witness') {
-    const hint = silenceHint(fault.standings, model, first) ?? SMALLER_LINKS;
+    const hint =
+      silenceHint(fault.standings, model, first) ?? moreLinksHint(fault.standings, first);
     return { message: reasons(fault.standings, first), hint };
   }
   const witness = `p${fault.witness + first}`;
@@ -143,7 +144,9 @@ export function explainLinkFault(
         'process; add executions so that every link has a correct witness';
       return {
         message: linkHeadline(fault, first),
-        hint: witnessHint(fault.standings, first) ?? (hasSameView ? onlyFaulty : NO_WITNESS),
+        hint:
+          witnessHint(fault.standings, first) ??
+          (hasSameView ? onlyFaulty : noWitnessHint(fault.standings, first)),
       };
     }
     case 'link.view-differs': {
@@ -152,7 +155,9 @@ export function explainLinkFault(
       return {
         message: `${linkHeadline(fault, first)}: ${story}`,
         hint:
-          silenceHint(comparisons, model, first) ?? witnessHint(comparisons, first) ?? NO_WITNESS,
+          silenceHint(comparisons, model, first) ??
+          witnessHint(comparisons, first) ??
+          noWitnessHint(comparisons, first),
       };
     }
   }
@@ -171,29 +176,71 @@ export function linkHeadline(
 }
 
 export const SMALLER_LINKS = 'add executions in between, with one change per link';
-const NO_WITNESS = `no process is a witness; ${SMALLER_LINKS}`;
+
+function noWitnessHint(comparisons: readonly ProcessComparison[], first: number): string {
+  return `no process is a witness; ${moreLinksHint(comparisons, first)}`;
+}
+
+/** A link that only one process notices is as small as it can be, so splitting it cannot help. */
+function moreLinksHint(comparisons: readonly ProcessComparison[], first: number): string {
+  const informer = onlyInformer(comparisons);
+  if (informer === undefined) {
+    return SMALLER_LINKS;
+  }
+  const name = `p${informer.process + first}`;
+  return (
+    `${name} notices this change, so first add links after which some correct process no longer ` +
+    `hears from ${name}`
+  );
+}
+
+/** The process that notices a change without being told, if there is exactly one. */
+export function onlyInformer(
+  comparisons: readonly ProcessComparison[],
+): ProcessComparison | undefined {
+  const [informer, another] = comparisons.filter(
+    ({ difference }) => difference && difference.cause.kind !== 'told',
+  );
+  return another ? undefined : informer;
+}
 
 /**
- * Suggests silencing the only process that notices a message and informs the rest, if that process
- * may crash.
+ * Suggests silencing the only process that notices a message and informs the rest. If all crashes
+ * are in use, it names a process to restore first.
  */
 export function silenceHint(
   comparisons: readonly ProcessComparison[],
   model: Model,
   first: number,
 ): string | undefined {
-  const [informer, another] = comparisons.filter(
-    (it) => it.difference && it.difference.cause.kind !== 'told',
+  const informer = onlyInformer(comparisons);
+  const { round = 0, cause } = informer?.difference ?? {};
+  if (!informer || cause?.kind !== 'only' || (model.failures ?? 'crash') !== 'crash') {
+    return undefined;
+  }
+  const others = comparisons.filter((compared) => compared !== informer);
+  const correct = others.filter(({ faulty }) => faulty === undefined);
+  if (correct.length === 0 || correct.some(({ witness }) => witness)) {
+    return undefined;
+  }
+
+  const name = `p${informer.process + first}`;
+  if (model.n - correct.length <= model.f) {
+    return (
+      `silence ${name} in round ${round + 1} first, so that it cannot pass on what it notices in ` +
+      `round ${round}`
+    );
+  }
+
+  const spare = others.filter(({ faulty, process }) => faulty && process !== cause.sender);
+  const restored = list(
+    spare.slice(0, MAX_SHOWN).map(({ process }) => `p${process + first}`),
+    'or',
   );
-  if (another || informer?.difference?.cause.kind !== 'only') return undefined;
-  const correct = comparisons.filter((it) => it !== informer && it.faulty === undefined);
-  const mayCrash = (model.failures ?? 'crash') === 'crash' && model.n - correct.length <= model.f;
-  if (!mayCrash || correct.length === 0 || correct.some((it) => it.witness)) return undefined;
-  const [name, { round }] = [`p${informer.process + first}`, informer.difference];
-  return (
-    `silence ${name} in round ${round + 1} first, so that it cannot pass on what it notices in ` +
-    `round ${round}`
-  );
+  return spare.length === 0
+    ? undefined
+    : `${name} tells the others what it notices in round ${round}, and no crash is left to stop ` +
+        `it; restore ${restored} first, and then silence ${name} in round ${round + 1}`;
 }
 
 /** Suggests a witness that would work. Returns undefined if there is none. */

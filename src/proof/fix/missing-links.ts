@@ -12,6 +12,7 @@ import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import type { Work } from '../../support/work.js';
 import type { ChainContents } from '../check/checked-chain.js';
+import { onlyInformer } from '../faults/explain-rejection.js';
 import {
   codeIn,
   type FaultyDraft,
@@ -61,8 +62,8 @@ export function* missingLinks(notation: OwnNotation): Work<readonly FixCandidate
   const edits = [insertion, ...(keepsWitness ? [] : witnessEdits.at(-1)!)];
   const missing = steps.length === 1 ? 'an execution' : `${steps.length} executions`;
   const route = describeRoute(model, path, checked.first);
-  const question =
-    `with one change per link, ${route}. ` + `Did you leave out ${missing} before this one?`;
+  const advice = onlyInformer(cause.standings) ? route : `with one change per link, ${route}`;
+  const question = `${advice}. Did you leave out ${missing} before this one?`;
   return [{ edits, question, added: steps.length }];
 }
 

@@ -102,6 +102,21 @@ function* editsOf(
     yield swappedRuns(notation, term);
     yield swappedIndices(notation, term);
   }
+  yield* repeatedSlips(notation, tokens);
+}
+
+/** An author who miscounts once does so wherever that index recurs, as in `α_n^i ~ β_n^i`. */
+function* repeatedSlips(
+  notation: OwnNotation,
+  tokens: readonly DraftToken[],
+): Generator<readonly FixEdit[]> {
+  const indices = tokens.filter(({ kind, text }) => kind === 'lower' && text.includes('n'));
+  for (const text of new Set(indices.map((index) => index.text))) {
+    const copies = indices.filter((index) => index.text === text);
+    for (const meaning of copies.length > 1 ? offByOne(text) : []) {
+      yield copies.map((copy) => notation.edit(copy, meaning));
+    }
+  }
 }
 
 /** Turns `0^{n-k} 1^k` into `1^k 0^{n-k}`. */

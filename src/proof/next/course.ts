@@ -27,12 +27,24 @@ interface Habits {
 
 export type ListEnd = 'lowest' | 'highest';
 
-/** Follows a valid chain from its start, which has equal inputs and no failures. */
-export function courseOf(model: Model, start: Execution, later: readonly Execution[]): Course {
-  const target = start.inputs[0] === 0 ? 1 : 0;
-  let course: Course = { execution: start, target, stack: [], habits: {} };
-  for (const execution of later) {
-    course = advance(model, course, execution);
+/**
+ * Follows a valid chain from its start.
+ * @param target the input that every process is to get. By default, it is the opposite of p0's
+ */
+export function courseOf(
+  model: Model,
+  start: Execution,
+  later: readonly Execution[],
+  target: number = start.inputs[0] === 0 ? 1 : 0,
+): Course {
+  const execution = canonical(start, model.rounds);
+  const stack = execution.crashes
+    .map((crash) => ({ ...crash, hasServed: false }))
+    .sort((one, other) => one.round - other.round);
+
+  let course: Course = { execution, target, stack, habits: {} };
+  for (const next of later) {
+    course = advance(model, course, next);
   }
   return course;
 }

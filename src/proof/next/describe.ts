@@ -1,5 +1,6 @@
 import { truncatedNotation } from '../../model/notation/notation.js';
 import { plural } from '../../support/text/count.js';
+import { visible } from '../../support/text/escape.js';
 import { type Names, processName } from '../../support/text/names.js';
 import type { NextStep, ProofGoal } from './next-step.js';
 
@@ -8,7 +9,7 @@ const MAX_INPUTS = 8;
 
 /** Says where a chain stands and lists its innermost goals, as a few lines of plain text. */
 export function describeNextStep(next: NextStep): readonly string[] {
-  const { execution, at, first, inputsLeft, goals } = next;
+  const { execution, written, at, first, goals } = next;
   const names = { first };
 
   const shown = goals.slice(-MAX_GOALS);
@@ -22,13 +23,16 @@ export function describeNextStep(next: NextStep): readonly string[] {
     return `${'  '.repeat(Math.max(1, depth))}${branch}${label}${describeGoal(goal, names)}`;
   });
 
-  const position = `${truncatedNotation(execution, names)} on line ${at.line}`;
-  return [`Continue from ${position}. ${describeInputs(inputsLeft, names)}`, heading, ...tree];
+  const name = written === undefined ? truncatedNotation(execution, names) : visible(written);
+  const position = `${name} on line ${at.line}`;
+  return [`Continue from ${position}. ${describeInputs(next, names)}`, heading, ...tree];
 }
 
-function describeInputs(processes: readonly number[], names: Names): string {
+function describeInputs({ inputsLeft: processes, hasOwnEnd }: NextStep, names: Names): string {
   if (processes.length === 0) {
-    return 'No inputs are left to change, but the end must have no crashes.';
+    return hasOwnEnd
+      ? 'No inputs are left to change.'
+      : 'No inputs are left to change, but the end must have no crashes.';
   }
   const listed = processes.slice(0, MAX_INPUTS).map((process) => processName(names, process));
   const rest = processes.length - listed.length;

@@ -7,6 +7,10 @@ export interface NextStep {
   readonly execution: Execution;
   /** Where that execution is in the text. */
   readonly at: Position;
+  /** How the author has written it, unless it is an instance of a statement. @internal */
+  readonly written?: string | undefined;
+  /** Set if the goals lead to an execution that the user has named, not to the bound. @internal */
+  readonly hasOwnEnd?: boolean;
   /** The number of the first process in the text. */
   readonly first: number;
   /** The processes whose inputs have yet to change. */

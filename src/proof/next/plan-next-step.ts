@@ -1,15 +1,19 @@
-import { isUnanimous } from '../../kernel/model/execution.js';
+import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { failuresName } from '../../model/failures/adversary.js';
+import { isSame } from '../../model/notation/same-execution.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { grouped } from '../../support/text/count.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import type { KeptStep } from '../check/kept-steps.js';
 import { codeOf, isForbiddenGap } from '../faults/faults.js';
-import { courseOf } from './course.js';
+import { linesIn } from '../fix/draft.js';
+import { draftTerms, termIndexAt } from '../fix/draft-terms.js';
+import { type Course, courseOf } from './course.js';
 import { inputsLeft, type PlannedLink, planLink } from './induction.js';
 import type { UnfinishedText } from './next-line.js';
 import type { NextStep } from './next-step.js';
+import { planLinkTo } from './own-end.js';
 import { validSteps } from './valid-steps.js';
 
 /** Reading a longer text again takes over 0.1 s, which only a request for the line justifies. */
@@ -72,46 +76,96 @@ export async function continuationOf(
   return 'fix' in line ? { next: { ...next, ...line } } : { next, ...line };
 }
 
-function planFrom({
-  checked,
-  model,
-  steps,
-}: UnfinishedText):
-  | { readonly next: NextStep; readonly link: PlannedLink }
-  | { readonly obstacle: string } {
-  const [start, ...later] = steps;
+type Plan = { readonly next: NextStep; readonly link: PlannedLink } | { readonly obstacle: string };
+
+function planFrom(text: UnfinishedText): Plan {
+  const { checked, steps } = text;
+  const { to } = checked.requirements;
+  const [start] = steps;
   const last = steps.at(-1);
-  const badStart = start && obstacleAtStart(start);
-  if (!start || !last || badStart || firstCodeOf(checked) === 'claim.start') {
+  if (!start || !last) {
+    return { obstacle: ERROR_FIRST };
+  }
+
+  const hasOwnEnd = to !== undefined && !joinsUnanimousEnds(start.execution, to);
+  const badStart = hasOwnEnd ? undefined : obstacleAtStart(start);
+  if (badStart || firstCodeOf(checked) === 'claim.start') {
     return { obstacle: badStart ?? ERROR_FIRST };
   }
 
-  const course = courseOf(
-    model,
-    start.execution,
-    later.map((step) => step.execution),
-  );
-  const link = planLink(model, course);
-  if (link === undefined) {
-    const place = `line ${last.at.line}`;
+  const position = {
+    execution: last.execution,
+    at: last.at,
+    written: writtenAt(text, last),
+    first: checked.first,
+  };
+  return hasOwnEnd ? planToOwnEnd(text, position, to) : planToBound(text, position);
+}
+
+/** Where a chain stands. */
+type ChainEnd = Pick<NextStep, 'execution' | 'at' | 'written' | 'first'>;
+
+function planToBound(text: UnfinishedText, position: ChainEnd): Plan {
+  const { model } = text;
+  const course = courseIn(text);
+  const link = course && planLink(model, course);
+  if (!course || !link) {
+    const place = `line ${position.at.line}`;
     return {
-      obstacle: isUnanimous(last.execution, course.target)
-        ? `the chain already reaches the end of the proof on ${place}`
-        : `it knows no link that leads on from the execution on ${place}`,
+      obstacle:
+        course && isUnanimous(position.execution, course.target)
+          ? `the chain already reaches the end of the proof on ${place}`
+          : `it knows no link that leads on from the execution on ${place}`,
     };
   }
 
-  const { execution, at } = last;
   const isReversed = course.target === 0 && model.problem === undefined;
   const next: NextStep = {
-    execution,
-    at,
-    first: checked.first,
+    ...position,
     inputsLeft: inputsLeft(course),
     ...(isReversed && { isReversed }),
     goals: link.goals,
   };
   return { next, link };
+}
+
+function planToOwnEnd(text: UnfinishedText, position: ChainEnd, to: Execution): Plan {
+  const { model } = text;
+  const { execution, at } = position;
+  if (isSame(execution, to, model.rounds)) {
+    return { obstacle: `the chain already reaches the execution of --to on line ${at.line}` };
+  }
+
+  for (const target of [1, 0]) {
+    const course = courseIn(text, target);
+    const link = course && planLinkTo(model, course, to);
+    if (link) {
+      const left = [...to.inputs.keys()].filter((p) => to.inputs[p] !== execution.inputs[p]);
+      return { next: { ...position, hasOwnEnd: true, inputsLeft: left, goals: link.goals }, link };
+    }
+  }
+  return { obstacle: "it follows the textbook's proof, and does not reach the execution of --to" };
+}
+
+function courseIn({ model, steps }: UnfinishedText, target?: number): Course | undefined {
+  const [start, ...later] = steps.map(({ execution }) => execution);
+  return start && courseOf(model, start, later, target);
+}
+
+function joinsUnanimousEnds(start: Execution, end: Execution): boolean {
+  return [0, 1].some((input) => isUnanimous(start, input) && isUnanimous(end, 1 - input));
+}
+
+/** A longer execution is shortened in a hint. */
+const MAX_QUOTED_LENGTH = 60;
+
+/** Returns a step as it was typed, unless it has variables or is one of those in an ellipsis. */
+function writtenAt({ source }: UnfinishedText, { at }: KeptStep): string | undefined {
+  const lines = at.variables ? undefined : linesIn(source);
+  const { terms = [] } = lines ? draftTerms(lines, source) : {};
+  const term = terms[termIndexAt(terms, at)];
+  const typed = term?.tokens[0] && term.body.typed.trim();
+  return typed && typed.length <= MAX_QUOTED_LENGTH ? typed : undefined;
 }
 
 /** Whether all links of a chain are valid, and it only fails to reach the end of the proof. */
@@ -121,11 +175,8 @@ export function stopsShort(checked: CheckedChain): boolean {
 
 /** The planner knows one proof: that of the bound for consensus with crashes. */
 function obstacleInQuestion({ model, requirements }: CheckedChain): string | undefined {
-  if (requirements.claim === 'similar') {
-    return 'it only leads to the lower bound, so leave out --claim similar';
-  }
-  if (requirements.from || requirements.to) {
-    return 'it chooses the ends of the chain itself, so leave out --from and --to';
+  if (requirements.claim === 'similar' && !requirements.to) {
+    return 'it needs to know where the chain should end, so add --to, or leave out --claim similar';
   }
   if (model === undefined) {
     return undefined;

@@ -68,8 +68,7 @@ describe('the open goals', () => {
   test.each([
     ['--hints few', SILENCED, 'no effect with --hints few'],
     ['--claim similar', SILENCED, 'leave out --claim similar'],
-    ['--from 000', SILENCED, 'leave out --from'],
-    ['--to 111', SILENCED, 'leave out --from and --to'],
+    ['--to 010', SILENCED, 'does not reach the execution of --to'],
     ['', 'n=3 f=1 rounds=2\n000\n', 'no chain can prove the bound'],
     ['', 'n=3 f=1 failures=send-omission\n000\n', 'not for failures=send-omission'],
     ['', 'n=3 f=1\n010\n', 'starts with all inputs 0'],

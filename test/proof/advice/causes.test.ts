@@ -12,7 +12,7 @@ async function hintFor(line: string, stdin = ''): Promise<string> {
 test.each([
   ["'100 p0@1 ~ 100 p0@1 p2@1:p1' -n 3 -f 1", 'p0 was not restored'],
   ["'α^i ~ α^{i+1}' -n 4 -f 1", 'silence p0 first'],
-  ["'α_n^i ~ β_n^i' -n 5 -f 1", 'from 0 to n−1 = 4'],
+  ["'α_{n+2}^i ~ β_n^i' -n 5 -f 1", 'from 0 to n−1 = 4'],
   ["'α_j^i ~p0 α_{j+1}^i' -n 4 -f 1 --require-witnesses", 'the witness may depend on them'],
   ["'000 ~p3 000 p1@1-p2' -n 3 -f 1", 'add --first 1'],
   ["'000 p1@1 ~p2 100 p1@1 ~p3 100 p1@1:p2' -n 3 -f 1", 'add --first 1'],

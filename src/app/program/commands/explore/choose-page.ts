@@ -1,7 +1,7 @@
 import { buildPage } from '../../../../commands/explore/build-page.js';
 import { pageFacts } from '../../../../commands/explore/facts.js';
 import { proofPage } from '../../../../commands/explore/proof-page.js';
-import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
+import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type InputFile, openFile, openFor } from '../../../../commands/framework/input/input.js';
 import { assertNoOutputAmong } from '../../../../commands/framework/input/joined-input.js';
@@ -58,7 +58,16 @@ async function pageOfProof(
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
   const { file } = found;
-  const { subject, source, error } = await proofPage(context, found, options);
+  const { subject, source, error } = await proofPage(context, found, options).catch(
+    async (failure: unknown) => {
+      // Most errors in a proof are shown on its page, so the user may look for one.
+      const isInProof = failure instanceof CommandError && failure.diagnostic.at !== undefined;
+      if (isInProof && !options.terminal) {
+        await context.note('note: no page was written, because it cannot show this error\n');
+      }
+      throw failure;
+    },
+  );
   const facts = file && (() => pageFacts(subject));
   const outcome: Answer = error ? failedAnswer('explore', error) : { outcome: 'holds', facts };
   if (subject.kind === 'ring' || subject.kind === 'run') context.assertApplicable('otherPage');
