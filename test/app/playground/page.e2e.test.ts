@@ -469,6 +469,19 @@ test('on a phone, the verdict is in view below a long text', async () => {
   expect(box?.y).toBeLessThan(740);
 });
 
+test('on a small phone, a rejected text keeps five lines above the verdict', async () => {
+  const files = { 'mine.chain': 'sameview/chain 1\nn=4 f=2\n0000\n~p1 1000 p0@2\n' };
+  const viewport = { width: 375, height: 667 };
+  const { page } = await open({ line: 'check mine.chain', files }, { viewport });
+  const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
+
+  const editor = await boxOf('.editor');
+  const verdict = await boxOf('.verdict');
+  expect(editor.height / (await boxOf('.cm-line')).height).toBeGreaterThanOrEqual(5);
+  expect(editor.y + editor.height).toBeLessThan(verdict.y);
+  expect(verdict.y + verdict.height).toBeLessThan(viewport.height);
+});
+
 test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const)(
   'has no axe-core accessibility violations at %i pixels in the %s theme',
   async (width, colorScheme) => {

@@ -89,7 +89,7 @@ export class SourceEditor {
 
   /** Shows a sentence until the next change. */
   tell(words: string): void {
-    fill(this.#notice, words || undefined);
+    this.#keepingBoardStill(() => fill(this.#notice, words || undefined));
   }
 
   /** Marks the errors in the open file, and lists those of all files, each with its hint first. */
@@ -114,7 +114,18 @@ export class SourceEditor {
       ),
       it.file === this.file ? this.#fixButton(it) : undefined,
     ]);
-    fill(this.#remarks, each('li', items));
+    this.#keepingBoardStill(() => fill(this.#remarks, each('li', items)));
+  }
+
+  /** On a phone, errors and notices are above the board, which must stay under the finger. */
+  #keepingBoardStill(change: () => void): void {
+    const board = this.builder.element;
+    const before = board.getBoundingClientRect().top;
+    change();
+
+    if (board.matches(':hover, :focus-within')) {
+      board.closest('.workbench')?.scrollBy(0, board.getBoundingClientRect().top - before);
+    }
   }
 
   /** A fix was only tried on the text that had the error, so it is not applied to any other. */
