@@ -33,7 +33,7 @@ async function report(...words: string[]) {
   return { exit, ...JSON.parse(stdout) };
 }
 
-/** Lists a folder's scenarios, and returns the files that fail the command and that are only named. */
+/** Returns the files of a folder that fail `scenarios`, and those that it only names. */
 async function account(root = folder) {
   const listed = await report('scenarios', root, '--list', '--forbid-unchecked');
   const { exit, unchecked, skipped = [] } = listed;
@@ -112,7 +112,7 @@ test.each(Object.entries(WRONG))('a second proof as %s fails both commands', asy
       writerIn(root)(name, `# expect: accepted\n${layout(first, second)}`);
       const verified = await sameview(['verify', root]);
       const replayed = await sameview(['scenarios', root, '--forbid-unchecked']);
-      expect([verified.exit, replayed.exit], `${name}, ${place}`).not.toContain(0);
+      expect(Math.min(verified.exit, replayed.exit), `${name}, ${place}`).toBeGreaterThan(0);
     }
   }
 });

@@ -5,12 +5,13 @@ import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import { verdictOn } from './chain-verdict.js';
 import type { CheckerAnswer } from './checker-answer.js';
-import { diagnosed, rejectedAnswer } from './rejected-chain.js';
+import { diagnoseRejection } from './diagnose-rejection.js';
+import { rejectedAnswer } from './rejected-chain.js';
 import type { CheckerSettings } from './request.js';
 import type { Requirement } from './requirement.js';
 import { isInQuotes } from './warnings.js';
 
-/** Returns the answer for a chain that is not a finished proof: its verdict, and what to do next. */
+/** Returns the answer for an unfinished or rejected chain: its verdict, and what to do next. */
 export async function advisedAnswer(
   context: Context,
   file: InputFile,
@@ -19,7 +20,9 @@ export async function advisedAnswer(
   settings: CheckerSettings,
 ): Promise<CheckerAnswer> {
   const chain =
-    checked.status === 'rejected' ? await diagnosed(file, checked, requirement, settings) : checked;
+    checked.status === 'rejected'
+      ? await diagnoseRejection(file, checked, requirement, settings)
+      : checked;
   const advice = await chooseAdvice(chain, adviceRequestFor(file, settings));
 
   const wording = { ...settings, hasGoals: advice.next !== undefined };

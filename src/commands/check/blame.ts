@@ -1,5 +1,5 @@
 import type { Diagnosis } from '../../proof/advice/diagnosis.js';
-import { checkAgain } from '../../proof/advice/pieces.js';
+import { checkAgain } from '../../proof/check/check-again.js';
 import type { RejectedChain } from '../../proof/check/checked-chain.js';
 import { isForbiddenGap, positionOf, underlyingFault } from '../../proof/faults/faults.js';
 import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';

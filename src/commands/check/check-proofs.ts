@@ -4,7 +4,7 @@ import type { Context } from '../framework/host/context.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof } from '../proof/find-proof.js';
 import { withUnreadInputNote } from '../proof/standard-input.js';
-import { type CheckedProof, type CheckedProofs, checkFound } from './checkers.js';
+import { type CheckedProof, type CheckedProofs, checkOneSize } from './checkers.js';
 import {
   attemptEach,
   distinctErrors,
@@ -53,11 +53,11 @@ export async function checkInputs(
     throw firstError.error;
   }
   const combined = combinedAnswer(context, answers, inputs, request);
-  return withUnchecked(context, withAdvice(withErrors(combined, errors), inputs), skipped);
+  return withUnchecked(context, withInputNotes(withErrors(combined, errors), inputs), skipped);
 }
 
-/** Adds the advice after the verdicts, because a folder's verdicts would push it off the screen. */
-function withAdvice(answer: CheckedProofs, { advice }: ProofInputs): CheckedProofs {
+/** Adds these notes last, because a folder's verdicts would push them off the screen. */
+function withInputNotes(answer: CheckedProofs, { advice }: ProofInputs): CheckedProofs {
   if (advice.length === 0) {
     return answer;
   }
@@ -102,8 +102,8 @@ export async function checkProof(
     const { checkSizes } = await import('./check-sizes.js');
     return checkSizes(context, proof, request, request.range);
   }
-  const answer = await checkFound(context, proof, request.settings);
-  return { ...answer, reports: [answer.data], advice: answer.advice ? [answer.advice] : [] };
+  const answer = await checkOneSize(context, proof, request.settings);
+  return { ...answer, reports: [answer.data], adviceBySize: answer.advice ? [answer.advice] : [] };
 }
 
 function combinedAnswer(

@@ -3,23 +3,35 @@ import { once } from '../../support/collections/lazy.js';
 import type { Diagnostic, Fix } from '../../support/input/diagnostic.js';
 import type { CheckedChain, RejectedChain } from '../check/checked-chain.js';
 import type { NextStep } from '../next/next-step.js';
-import { continuationOf, stopsShort } from '../next/plan-next-step.js';
+import { type Continuation, continuationOf, stopsShort } from '../next/plan-next-step.js';
 import type { Diagnosis } from './diagnosis.js';
 import type { FixedError } from './error-fix.js';
 
 /** The one edit that an author is offered, or the reason why there is none. */
-export type Advice = (
-  | { readonly kind: 'fix' | 'surplus-steps' | 'completion'; readonly error: FixedError }
-  | { readonly kind: 'next-line'; readonly fix: Fix }
-  | {
-      readonly kind: 'none';
-      /** Why the chain has no next line, in a clause whose subject "it" is the planner. */
-      readonly obstacle?: string | undefined;
-    }
-) & {
+export type Advice = (OfferedEdit | NoEdit) & {
   /** The open goals, if they are to be shown too. */
   readonly next?: NextStep | undefined;
 };
+
+/**
+ * An edit, tagged with its source.
+ * - `fix` repairs the step that has the error.
+ * - `surplus-steps` drops the steps that follow a finished proof.
+ * - `completion` adds what a valid text lacks, such as its missing statement.
+ * - `next-line` inserts the next link of the textbook's induction.
+ */
+export type OfferedEdit = ErrorEdit | { readonly kind: 'next-line'; readonly fix: Fix };
+
+interface ErrorEdit {
+  readonly kind: 'fix' | 'surplus-steps' | 'completion';
+  readonly error: FixedError;
+}
+
+interface NoEdit {
+  readonly kind: 'none';
+  /** Why the chain has no next line, in a clause whose subject "it" is the planner. */
+  readonly obstacle?: string | undefined;
+}
 
 /** A checked chain, with its diagnosis if it is rejected. */
 export type DiagnosedChain =
@@ -29,7 +41,7 @@ export type DiagnosedChain =
 export interface AdviceRequest {
   /** Whether to search for an edit that removes an error. */
   readonly searchesFix: boolean;
-  /** How much to say about the way on: nothing, the goals at the end, or also the next line. */
+  /** What to plan: nothing, the goals at the chain's end, or for `--next` also the next line. */
   readonly plans: 'nothing' | 'goals' | 'line';
   /** Whether to add the statement that a valid text lacks, which its verdict only names. */
   readonly addsStatement?: boolean | undefined;
@@ -42,35 +54,38 @@ export interface AdviceRequest {
  * language server all ask this function. Every source has passed its edit through `EditGate`.
  */
 export async function chooseAdvice(chain: DiagnosedChain, request: AdviceRequest): Promise<Advice> {
+  const isAtEnd = stopsShort(chain);
   const wayOn = once(() => wayOnFor(chain, request));
+  const fix = once(() => fixFor(chain, request));
+  const nextLine = async (): Promise<OfferedEdit | undefined> => {
+    const line = request.plans === 'line' ? (await wayOn()).next?.fix : undefined;
+    return line && { kind: 'next-line', fix: line };
+  };
 
-  // 1. If every link is valid, an author who asks for the next line wants to go on, not to edit.
-  const atEnd = stopsShort(chain) ? await wayOn() : undefined;
-  if (atEnd?.kind === 'next-line') {
-    return atEnd;
-  }
+  const edit =
+    // If every link is valid, an author who asks for the next line wants to go on, not to edit.
+    (isAtEnd ? await nextLine() : undefined) ??
+    (await unlessItAddsGap(await fix(), chain)) ??
+    // No line could follow a fix that adds a ≈, so such a fix comes only after the next line.
+    (await nextLine()) ??
+    (await fix()) ??
+    (await completionFor(chain, request));
 
-  // 2. A fix for the error.
-  const fix = await fixFor(chain, request);
-  if (fix && !(await leavesOutLinks(chain, fix.error.fix))) {
-    return { ...fix, next: atEnd?.next };
+  if (edit === undefined) {
+    return { kind: 'none', ...(await wayOn()) };
   }
-
-  // 3. The next line before the error. It beats a fix with ≈, after which no line could follow.
-  const planned = await wayOn();
-  if (planned.kind === 'next-line') {
-    return planned;
-  }
-  if (fix) {
-    return { ...fix, next: atEnd?.next };
-  }
-
-  // 4. What a valid text still lacks. Otherwise there is no edit, but there may be open goals.
-  const completion = await completionFor(chain, request);
-  return completion ? { kind: 'completion', error: completion } : planned;
+  // Goals would distract from the fix for a false step.
+  const showsGoals = isAtEnd || edit.kind === 'next-line';
+  return showsGoals ? { ...edit, next: (await wayOn()).next } : edit;
 }
 
-/** Returns a chain's first error with the chosen fix, for a page that plans the way on by itself. */
+/** Picks the edit of the smallest size in a range. An error at any size beats a completion. */
+export function editAcrossSizes(adviceBySize: readonly Advice[]): OfferedEdit | undefined {
+  const edits = adviceBySize.filter((advice) => advice.kind !== 'none');
+  return edits.find(({ kind }) => kind !== 'completion') ?? edits[0];
+}
+
+/** Returns a chain's first error with the chosen fix, for a page that shows its own goals. */
 export async function firstErrorWithFix(
   checked: RejectedChain,
   diagnosis: Diagnosis,
@@ -84,21 +99,16 @@ export async function firstErrorWithFix(
 async function wayOnFor(
   chain: DiagnosedChain,
   { plans, errorIndex = 0 }: AdviceRequest,
-): Promise<Advice> {
+): Promise<Continuation> {
   const isWanted = plans === 'line' || (plans === 'goals' && stopsShort(chain));
-  if (!isWanted || errorIndex > 0) {
-    return { kind: 'none' };
-  }
-
-  const { next, obstacle } = await continuationOf(chain, { withLine: plans === 'line' });
-  return next?.fix ? { kind: 'next-line', fix: next.fix, next } : { kind: 'none', obstacle, next };
+  return isWanted && errorIndex === 0 ? continuationOf(chain, { withLine: plans === 'line' }) : {};
 }
 
 /** Drops the steps that follow a finished proof, or else repairs the step that has the error. */
 async function fixFor(
   chain: DiagnosedChain,
   { searchesFix, errorIndex = 0 }: AdviceRequest,
-): Promise<Extract<Advice, { readonly error: FixedError }> | undefined> {
+): Promise<ErrorEdit | undefined> {
   if (chain.status !== 'rejected' || !searchesFix) {
     return undefined;
   }
@@ -107,7 +117,7 @@ async function fixFor(
     return undefined;
   }
 
-  const { surplusStepsFix } = await import('../fix/surplus-steps.js');
+  const { surplusStepsFix } = await import('./surplus-steps.js');
   const surplus = errorIndex === 0 ? await surplusStepsFix(diagnosis.shown) : undefined;
   if (surplus) {
     return { kind: 'surplus-steps', error: { ...diagnosis.diagnostics[0], ...surplus } };
@@ -118,18 +128,23 @@ async function fixFor(
   return error && { kind: 'fix', error };
 }
 
-/** Whether a fix would turn a chain into a sketch. */
-async function leavesOutLinks(chain: DiagnosedChain, { edits }: Fix): Promise<boolean> {
+/** Returns a fix, unless it would turn the chain into a sketch. */
+async function unlessItAddsGap(
+  edit: ErrorEdit | undefined,
+  chain: DiagnosedChain,
+): Promise<ErrorEdit | undefined> {
+  if (edit === undefined || chain.status !== 'rejected' || chain.source === undefined) {
+    return edit;
+  }
   const { makesSketch } = await import('../fix/makes-sketch.js');
-  const source = chain.status === 'rejected' ? chain.source : undefined;
-  return source !== undefined && makesSketch(source, edits);
+  return makesSketch(chain.source, edit.error.fix.edits) ? undefined : edit;
 }
 
 /** Returns the fix that a valid but unfinished text gets if the bound is required of it. */
 async function completionFor(
   chain: DiagnosedChain,
   { searchesFix, addsStatement, plans }: AdviceRequest,
-): Promise<FixedError | undefined> {
+): Promise<ErrorEdit | undefined> {
   if (chain.status !== 'unfinished' || !searchesFix) {
     return undefined;
   }
@@ -144,5 +159,6 @@ async function completionFor(
   }
 
   const { fixUnderClaim } = await import('./completion.js');
-  return chain.source && fixUnderClaim(chain.source);
+  const error = chain.source && (await fixUnderClaim(chain.source));
+  return error && { kind: 'completion', error };
 }

@@ -1,8 +1,8 @@
+import { checkAgain } from '../check/check-again.js';
 import type { CheckedSource } from '../check/checked-chain.js';
 import type { ChainRequest } from '../requirements/requirements.js';
 import { diagnosisOf } from './diagnosis.js';
 import { errorFix, type FixedError } from './error-fix.js';
-import { checkAgain } from './pieces.js';
 
 /**
  * Returns the fix for a text that does not reach the end of the proof. Such a text has no error,

@@ -28,14 +28,19 @@ export async function errorFix(
   }
 
   const hinted = await tryHint(shown, fault, cause);
-  const isSettled = hinted?.completesProof && !cause?.isSecondChoice;
-  const found = isSettled ? undefined : await findFix(shown, fault);
+  if (hinted?.completesProof && !cause?.isSecondChoice) {
+    return withHintedFix(diagnostic, hinted);
+  }
 
+  const found = await findFix(shown, fault);
   if (hinted && !found?.completesProof) {
-    const { fix, outcome } = hinted;
-    return { ...diagnostic, ...(outcome && { hint: `${diagnostic.hint}. ${outcome}` }), fix };
+    return withHintedFix(diagnostic, hinted);
   }
   return found && { ...diagnostic, hint: hintFor(found, cause, diagnostic), fix: found.fix };
+}
+
+function withHintedFix(diagnostic: Diagnostic, { fix, outcome }: HintedFix): FixedError {
+  return { ...diagnostic, ...(outcome && { hint: `${diagnostic.hint}. ${outcome}` }), fix };
 }
 
 /** Tries the edit that the cause spells out, or else the one that the reader's hint does. */

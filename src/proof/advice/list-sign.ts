@@ -2,11 +2,11 @@ import { failuresName } from '../../model/failures/adversary.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { linkReason } from '../../similarity/link/link-reason.js';
 import { editedLines } from '../../support/input/fix.js';
+import { checkAgain } from '../check/check-again.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { type FaultyDraft, replacing } from '../fix/draft.js';
 import { termIndexAt } from '../fix/draft-terms.js';
 import type { FaultCause } from './cause.js';
-import { checkAgain } from './pieces.js';
 import { writtenCrashes } from './written-crashes.js';
 
 /**

@@ -2,11 +2,11 @@ import { failuresName } from '../../model/failures/adversary.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { editedLines } from '../../support/input/fix.js';
 import { count } from '../../support/text/count.js';
+import { checkAgain } from '../check/check-again.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, type FaultyDraft, inserting, replacing, tokensOf } from '../fix/draft.js';
 import type { FaultCause } from './cause.js';
-import { checkAgain } from './pieces.js';
 
 /* Errors that are not in the text, but come from the size at which it is checked. */
 

@@ -1,8 +1,6 @@
 import { editedLines } from '../../support/input/fix.js';
-import { openInput } from '../../support/input/input.js';
-import { checkChain } from '../check/check-chain.js';
-import type { CheckedChain, CheckedSource, RejectedChain } from '../check/checked-chain.js';
-import type { ChainCheckOptions } from '../check/options.js';
+import { checkAgain } from '../check/check-again.js';
+import type { CheckedSource, RejectedChain } from '../check/checked-chain.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { linesIn } from '../fix/draft.js';
 
@@ -49,13 +47,4 @@ async function lacksOnlySigns(source: CheckedSource): Promise<boolean> {
   return !faults.some(
     (it) => codeOf(it).startsWith('link.') && starts.some((at) => at.line === positionOf(it)?.line),
   );
-}
-
-/** Checks a text with some other options, and without the notes on how it is read. */
-export async function checkAgain(
-  { text, reading, options }: Omit<CheckedSource, 'text'> & { readonly text: Uint8Array | string },
-  changes: Partial<ChainCheckOptions>,
-): Promise<CheckedChain> {
-  const input = await openInput(text, reading.withoutNotes());
-  return checkChain(input, { ...options, keep: undefined, pool: undefined, ...changes });
 }

@@ -1,4 +1,4 @@
-import { checkAgain } from '../advice/pieces.js';
+import { checkAgain } from '../check/check-again.js';
 import type { KeptStep, StepKeeper } from '../check/kept-steps.js';
 
 /**

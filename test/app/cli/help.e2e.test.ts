@@ -40,7 +40,8 @@ async function writeProofs(): Promise<void> {
 const PROGRESS = /^(Wrote |Replay it| {2}sameview ).*\n/gm;
 
 /** Notes that describe the very thing that an example asks for. */
-const EXPECTED_NOTE = /^note: (this is a sketch|with --logged|.* folds the repeated steps).*\n/gm;
+const EXPECTED_NOTE =
+  /^note: (.* is (only )?a sketch|with --logged|.* folds the repeated steps).*\n/gm;
 
 /** Runs an example. If it needs the reader's algorithm or assignment, only its usage is checked. */
 async function expectToRun(example: string): Promise<void> {

@@ -72,7 +72,7 @@ describe('the identifier says whose row it is', () => {
     expect(stdout).toContain(`"Jörg Süß", but its edits were given to ${name}`);
   });
 
-  test('an identifier that goes to an unrelated name is an error until that name is typed', async () => {
+  test('an identifier with an unrelated name is an error until that name is typed', async () => {
     const reassigned = { 'r.csv': roster('Mira Holt') };
     const files = { ...(await edited(typing({ proof: '3' }))), ...reassigned };
     expect((await graded(files, IN_PLACE)).stderr).toContain('identifier to "Mira Holt"');
@@ -135,7 +135,7 @@ describe('the columns', () => {
     }
   });
 
-  test('may end with a copy of the old totals, which is not taken for the real column', async () => {
+  test('may end with a copy of the old totals, which is not taken for the real one', async () => {
     const copy = (rows: Rows) =>
       typing({ Grade: '3' })(rows).map((row, i) => [...row, rows[i]![2]!]);
     expect((await graded(await edited(copy), IN_PLACE)).totals).toEqual([4, 3]);

@@ -7,7 +7,7 @@ const chromium = sharedChromium();
 
 const SMALL_PHONE = { viewport: { width: 375, height: 667 }, hasTouch: true };
 const HEADER = 'sameview/chain 1\nn=4 f=2\n';
-const REJECTED = `${HEADER}0000\n~p1 0000 p0@2-p3\n~p1 0000 p0@2:p1\n~p2 0000 p0@2\n~p1 1000 p0@2\n`;
+const REJECTED = `${HEADER}0000\n~ 0000 p0@2-p3\n~ 0000 p0@2:p1\n~ 0000 p0@2\n~p1 1000 p0@2\n`;
 const LEMMAS =
   'sameview/proof 1\nn=4 f=2\ntheorem:\n  for each other p, lowest first:\n    p proposes 1\n';
 
@@ -44,7 +44,7 @@ test.each([
   expect(await visibleLines(visit)).toBeGreaterThanOrEqual(5);
 });
 
-test('a notice and the goals take no lines from the text, and the page scrolls to them', async () => {
+test('a notice and the goals take no lines from the text, because the page scrolls', async () => {
   const visit = await editing(REJECTED, 'Rejected');
   await visit.click('Find a fix');
   await visit.page.locator('.notice', { hasText: 'No small edit' }).waitFor();

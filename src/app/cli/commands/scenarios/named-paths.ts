@@ -71,7 +71,7 @@ function isEvidentPath(word: string, index: number, words: readonly string[]): b
   return (previous !== undefined && !mayBeValue) || /[./\\]/.test(word);
 }
 
-/** If another word is the name of a file, as in `check --all mine`, the command is asked about it. */
+/** If another word names a file, as in `check --all mine`, the command is asked about it. */
 async function otherFilesIn(
   context: Context,
   words: readonly string[],

@@ -63,7 +63,8 @@ async function inBatches<Item>(
 function uncopiedWarnings(paths: readonly string[]): readonly string[] {
   return paths.length > 0
     ? [
-        `These files were replaced, but could not be copied to ${BACKUP_FOLDER}: ${list(paths.toSorted())}.`,
+        `These files were replaced, but could not be copied to ${BACKUP_FOLDER}: ` +
+          `${list(paths.toSorted())}.`,
       ]
     : [];
 }

@@ -12,7 +12,7 @@ import {
 import { bytesOf } from '../../../../support/input/bytes.js';
 
 /** A file that `grade` writes. */
-export interface Output {
+export interface GuardedOutput {
   readonly path: string;
   readonly content: string | Uint8Array;
   /** The file whose permissions it gets, if those are not its own. */
@@ -41,7 +41,7 @@ export class Guard {
   ) {}
 
   /** @throws CommandError */
-  async write(output: Output): Promise<void> {
+  async write(output: GuardedOutput): Promise<void> {
     const { path, content, like } = output;
     const bytes = typeof content === 'string' ? bytesOf(content) : content;
 
@@ -60,7 +60,7 @@ export class Guard {
     await this.files.write(path, (sink) => sink.write(bytes), { like });
   }
 
-  async #keepCopy(output: Output, bytes: Uint8Array): Promise<void> {
+  async #keepCopy(output: GuardedOutput, bytes: Uint8Array): Promise<void> {
     const { files } = this;
     const home = this.#homeOf(output);
 
@@ -74,7 +74,7 @@ export class Guard {
   }
 
   /** Returns the folder that holds the hidden one. */
-  #homeOf({ path, isHandedOut }: Output): string {
+  #homeOf({ path, isHandedOut }: GuardedOutput): string {
     if (!isHandedOut) {
       return dirname(path);
     }
@@ -82,7 +82,7 @@ export class Guard {
   }
 
   /** Returns the path for a copy, after making its folder. */
-  async #placeFor({ path, isHandedOut }: Output, home: string): Promise<string> {
+  async #placeFor({ path, isHandedOut }: GuardedOutput, home: string): Promise<string> {
     const { files } = this;
     const run = await madeOnce(this.#runFolders, home, () => makeRunFolder(files, home));
     if (!isHandedOut) {

@@ -1,12 +1,12 @@
+import { isProseAroundLemmas } from '../../proof/lemmas/format/read.js';
+import { skippedProofAt } from '../../proof/read/skipped-proof.js';
+import { isProseAroundChain } from '../../proof/read/text.js';
 import { findDeclaration } from '../../support/input/declaration.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import type { FormatName } from '../../support/input/format.js';
 import { type Chunks, openInput } from '../../support/input/input.js';
 import { read } from '../../support/input/reader.js';
 import { type TextGrammar, TextReader } from '../../support/input/text-reader.js';
-import { isProseAroundLemmas } from '../lemmas/format/read.js';
-import { skippedProofAt } from './skipped-proof.js';
-import { isProseAroundChain } from './text.js';
 
 /**
  * Finds the second proof that `check` would skip in a file, without checking the first one.

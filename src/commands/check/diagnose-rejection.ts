@@ -1,15 +1,42 @@
-import type { Diagnosis } from '../../proof/advice/diagnosis.js';
-import { checkAgain } from '../../proof/advice/pieces.js';
+import { type Diagnosis, diagnosisOf } from '../../proof/advice/diagnosis.js';
+import { checkAgain } from '../../proof/check/check-again.js';
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
 import { isForbiddenGap, positionOf } from '../../proof/faults/faults.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { Input } from '../../support/input/input.js';
 import { Reading } from '../../support/input/reading.js';
+import type { InputFile } from '../framework/input/input.js';
+import { renumberingOf } from '../proof/renumbering.js';
 import { type Blame, withExtraHint } from './blame.js';
+import type { CheckerSettings } from './request.js';
 import type { Requirement } from './requirement.js';
 
+export interface DiagnosedRejection extends RejectedChain {
+  readonly diagnosis: Diagnosis;
+  /** Set if the command line, and not the text, has caused the first error. */
+  readonly optionBlame?: Blame;
+}
+
+/** Adds the diagnosis to a rejected chain. An error that an option has caused is beyond any fix. */
+export async function diagnoseRejection(
+  { input }: InputFile,
+  checked: RejectedChain,
+  requirement: Requirement,
+  { hints }: CheckerSettings,
+): Promise<DiagnosedRejection> {
+  const diagnosis = await diagnosisOf(checked, hints, renumberingOf(checked));
+  const optionBlame = await blameOption(diagnosis, input, requirement);
+  if (optionBlame === undefined) {
+    return { ...checked, diagnosis };
+  }
+
+  const cause = { hint: optionBlame.diagnostic.hint ?? '', isBeyondFix: true } as const;
+  const causes = [cause, ...diagnosis.causes.slice(1)];
+  return { ...checked, diagnosis: { ...diagnosis, causes }, optionBlame };
+}
+
 /** Returns the first error with a hint about the command line, if another one would avoid it. */
-export async function blameOption(
+async function blameOption(
   diagnosis: Diagnosis,
   input: Input,
   requirement: Requirement,

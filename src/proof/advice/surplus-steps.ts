@@ -1,12 +1,12 @@
 import { isUnanimous } from '../../kernel/model/execution.js';
 import type { Diagnostic, FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines, fixOf } from '../../support/input/fix.js';
-import { checkAgain } from '../advice/pieces.js';
+import { checkAgain } from '../check/check-again.js';
 import type { RejectedChain } from '../check/checked-chain.js';
+import { inserting, linesIn, MAX_DRAFT_LINES } from '../fix/draft.js';
+import { type DraftTerm, draftTerms, termIndexAt } from '../fix/draft-terms.js';
+import { EditGate } from '../fix/gate.js';
 import { validSteps } from '../next/valid-steps.js';
-import { inserting, linesIn, MAX_DRAFT_LINES } from './draft.js';
-import { type DraftTerm, draftTerms, termIndexAt } from './draft-terms.js';
-import { EditGate } from './gate.js';
 
 /**
  * If a chain is a whole proof before its first error, returns the fix that turns the later steps

@@ -1,0 +1,13 @@
+import { openInput } from '../../support/input/input.js';
+import { checkChain } from './check-chain.js';
+import type { CheckedChain, CheckedSource } from './checked-chain.js';
+import type { ChainCheckOptions } from './options.js';
+
+/** Checks a text with some other options, and without the notes on how it is read. */
+export async function checkAgain(
+  { text, reading, options }: Omit<CheckedSource, 'text'> & { readonly text: Uint8Array | string },
+  changes: Partial<ChainCheckOptions>,
+): Promise<CheckedChain> {
+  const input = await openInput(text, reading.withoutNotes());
+  return checkChain(input, { ...options, keep: undefined, pool: undefined, ...changes });
+}
