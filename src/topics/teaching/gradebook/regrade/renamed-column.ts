@@ -21,10 +21,8 @@ export function renamedColumnFault(
     for (const [ownIndex, title] of table.ownColumns.entries()) {
       const row = firstEditIfRenamed(table, part, ownIndex);
       if (row !== undefined) {
-        const message =
-          `the column for ${quote(part)} is missing, ` + `and ${quote(title)} has its edits`;
-        const hint =
-          `rename the column back to ${quote(part)}, ` + 'or add an empty column with that title';
+        const message = `the column ${quote(part)} is missing, and ${quote(title)} has its edits`;
+        const hint = `rename it back to ${quote(part)}, or add an empty column with that title`;
         return rowFault(row.source, message, hint);
       }
     }
