@@ -4,8 +4,8 @@ export interface Medium {
   readonly rowsPerWidth: number;
   /** The least distance between the lines of large cells. */
   readonly minRow: number;
-  /** The maximum width of a ∼ together with the box for its witness. */
-  readonly blankWidth: { readonly usual: number; readonly wrapped: number };
+  /** The maximum width of a ∼ together with a box for its witness that is between two titles. */
+  readonly blankWidth: number;
   /** The height of that box and the font size of its ∼. By default, they follow the titles. */
   readonly blankSize?: { readonly height: number; readonly relation: number };
   /** Whether the legend shows inputs as digits, because an empty circle would look like a blank. */
@@ -17,16 +17,16 @@ export interface Medium {
 export const FOR_READING: Medium = {
   rowsPerWidth: 21,
   minRow: 0,
-  blankWidth: { usual: 42, wrapped: 42 },
+  blankWidth: 42,
   listsDigits: false,
   keepsRoundWord: false,
 };
 
-/** Lines are 6 mm apart, and a witness gets a box of 16 by 7 mm, or 13 mm if the row wraps. */
+/** Lines are 6 mm apart, and a witness gets a box of 16 by 7 mm. */
 export const FOR_PEN: Medium = {
   rowsPerWidth: 22.5,
   minRow: 20.5,
-  blankWidth: { usual: 69, wrapped: 59 },
+  blankWidth: 69,
   blankSize: { height: 30, relation: 17 },
   listsDigits: true,
   keepsRoundWord: true,

@@ -5,7 +5,8 @@ import { headingOf, type ProofTable, type TableCell } from './table.js';
 
 /** A flowchart with one subgraph per row. The opened ≈ is a thick line. */
 export function tableMermaid(table: ProofTable): string {
-  const { title, rows, sketchNote, instructions, contradiction } = table;
+  const { title, rows, sketchNote, contradiction } = table;
+  const instructions = table.task ?? table.otherAnswers;
   const body = rows.flatMap((row, r) => [
     `subgraph l${r}["${escapeMermaid(headingOf(row) || ' ')}"]`,
     'direction LR',

@@ -15,8 +15,10 @@ export interface Table {
   readonly lead: readonly string[];
   /** Says what a cell is. It follows the lead's first paragraph, or is on the first row's slide. */
   readonly cellNote?: string | undefined;
-  /** What students put into the blanks or, in a key, which other answers are right. */
-  readonly instructions?: string | undefined;
+  /** What students put into the blanks. It is the first paragraph. */
+  readonly task?: string | undefined;
+  /** In a key, which other answers are right. */
+  readonly otherAnswers?: string | undefined;
   /** What the diagrams leave out. Like the legend, the notes are needed to read them. */
   readonly notes: readonly string[];
   /** The author's definitions, each of which gets a line below the lead. */
@@ -77,7 +79,7 @@ export interface TableRow {
   readonly cells: readonly TableCell[];
   /** Set if the layout must add no words of its own. */
   readonly isWordless?: boolean;
-  /** Set if students fill in the row with a pen. Its lines then repeat no cell. */
+  /** Set if students draw executions into the row with a pen. Its lines then repeat no cell. */
   readonly isQuestion?: boolean;
 }
 
@@ -101,6 +103,8 @@ export interface TableCell extends PictureCell {
   readonly differ?: readonly number[] | undefined;
   /** The lines of the other witnesses, if they are marked. */
   readonly same?: readonly number[] | undefined;
+  /** Whether the box for the witness has room for a pen, however small the cells are. */
+  readonly hasPenBox?: boolean | undefined;
   /** Whether students draw this execution, which a heavy frame shows. */
   readonly isAnswer?: boolean | undefined;
   /** Whether the next row opens the step. */
@@ -122,15 +126,15 @@ export function fitsBox(answer: string): boolean {
 
 type TableProse = Pick<
   Table,
-  'kind' | 'lead' | 'cellNote' | 'notes' | 'definitions' | 'instructions'
+  'kind' | 'lead' | 'cellNote' | 'notes' | 'definitions' | 'task' | 'otherAnswers'
 >;
 
 /** The paragraphs that a reader needs first. Those of a proof include the notes. */
 export function openingOf(table: TableProse): readonly string[] {
-  const { kind, cellNote, notes, definitions = [], instructions = '' } = table;
+  const { kind, cellNote, notes, definitions = [], task = '', otherAnswers = '' } = table;
   const lead = table.lead.map((words, i) => (i === 0 && cellNote ? `${words} ${cellNote}` : words));
   const last = [...lead.slice(-1), ...(kind === 'chain-table' ? [] : notes.map(sentenceOf))];
-  return [...lead.slice(0, -1), last.join(' '), ...definitions, instructions].filter(Boolean);
+  return [task, ...lead.slice(0, -1), last.join(' '), ...definitions, otherAnswers].filter(Boolean);
 }
 
 /** The notes that follow a chain's legend, where they cannot move the cells of a question. */
@@ -150,7 +154,8 @@ export function withTableCaption<T extends ChainTable | ProofTable>(table: T, ca
     claim: undefined,
     lead: [],
     cellNote: undefined,
-    instructions: undefined,
+    task: undefined,
+    otherAnswers: undefined,
     // In a chain's table, these lines say which executions it shows.
     definitions: caption && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
     rows: table.rows.map((row) => (row.role === 'close-up' ? { ...row, remark: undefined } : row)),

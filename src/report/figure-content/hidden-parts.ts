@@ -90,6 +90,6 @@ export function withoutBlanks<Options extends HidingOptions>(options: Options): 
   };
 }
 
-function hasBlankExecutions(options: HidingOptions): boolean {
+export function hasBlankExecutions(options: HidingOptions): boolean {
   return (options.blankExecutions ?? options.blankIndices ?? options.chooseBlanks) !== undefined;
 }

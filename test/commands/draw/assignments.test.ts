@@ -85,7 +85,7 @@ test('an assignment has room for a pen, and takes at most half a page', async ()
 
 test('an assignment says once what to fill in, and where its second row starts', async () => {
   const { stdout } = await sameview(`draw ${ASSIGNMENT} --format tikz`);
-  const phrases = ['write the inputs', 'any one', 'chain continues', 'by the links', '{input}'];
+  const phrases = ['write the inputs', 'Any one', 'chain continues', 'by the links', '{input}'];
   for (const phrase of phrases) {
     expect(stdout.split(phrase), phrase).toHaveLength(2);
   }
@@ -103,12 +103,13 @@ test('a solution names every witness, and in text it is the figure without blank
 });
 
 test('a note says how to get larger blanks if the chain is too long for them', async () => {
-  const noteFor = async (strip: string) =>
-    (await sameview(`draw -n 4 -f 1 --strip ${strip} --blank-witnesses --format svg`)).stderr;
+  const noteFor = async (strip: string, blanks = '--blank-executions 1') =>
+    (await sameview(`draw -n 4 -f 1 --strip ${strip} ${blanks} --format svg`)).stderr;
   expect(await noteFor('0..16')).toBe(
     'note: for larger blanks, select at most 16 executions with --strip\n',
   );
   expect(await noteFor('0..15')).toBe('');
+  expect(await noteFor('0..16', '--blank-witnesses')).toBe('');
 });
 
 test('a blank execution loses a title that spells it out', async () => {
@@ -127,7 +128,7 @@ test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
     };
     const valid = await figureWith('p1', '');
     expect(valid).toContain('lost');
-    expect(valid).not.toMatch(/[∼≁]|~p|\\sim|same view|differs|decides|changed/);
+    expect(valid).not.toMatch(/[∼≁]|~p|\\sim|(?<!the )same view|differs|decides|changed/);
     expect(await figureWith('p2', '--link 1')).toBe(valid);
   },
 );

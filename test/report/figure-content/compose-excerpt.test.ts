@@ -223,8 +223,8 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
       const link = similarity(model, steps[i]!.execution, steps[i + 1]!.execution);
       const witnesses = link.kind === 'invalid' ? [] : link.standings.filter((it) => it.witness);
       const names = witnesses.map(({ process }) => `p${process}`).join(', ') || 'none';
-      const isInNote = solution.notes.includes(`(${i + 1}) ${names}`);
-      expect(relation).toEqual({ kind: 'asked', answer: isInNote ? `(${i + 1})` : names });
+      const reference = solution.notes.find((note) => note.replace(/^\(\d+\) /, '') === names);
+      expect(relation).toEqual({ kind: 'asked', answer: reference?.split(' ')[0] ?? names });
     }
   },
 );

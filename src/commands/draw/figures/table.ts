@@ -1,7 +1,7 @@
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
 import { composeExcerpt } from '../../../report/figure-content/compose-excerpt.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
-import { hasBlanks } from '../../../report/figure-content/hidden-parts.js';
+import { hasBlankExecutions } from '../../../report/figure-content/hidden-parts.js';
 import { MAX_QUESTION_EXECUTIONS } from '../../../report/figure-content/table/question-table.js';
 import { endsTable } from '../../../report/figure-content/table/small-tables.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
@@ -25,7 +25,9 @@ export async function composeTable(
   const { blanks, selection } = request;
   const blankIndices = blanks && blankIndicesIn(shown, blanks, subject.first);
   const showsNotation = selection !== undefined && arrangement !== 'strip';
-  const work = composeExcerpt(shown, arrangement, { ...style, blankIndices, showsNotation });
+  const isForReading = ['text', 'ascii', 'beamer'].includes(request.format);
+  const options = { ...style, blankIndices, showsNotation, isForReading };
+  const work = composeExcerpt(shown, arrangement, options);
   const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
 
   return {
@@ -37,7 +39,7 @@ export async function composeTable(
 
 function notesOnSmallBlanks({ steps }: Excerpt, { style, format }: DrawRequest): readonly string[] {
   const isForPaper = format === 'svg' || format === 'tikz';
-  if (!isForPaper || !hasBlanks(style) || steps.length <= MAX_QUESTION_EXECUTIONS) {
+  if (!isForPaper || !hasBlankExecutions(style) || steps.length <= MAX_QUESTION_EXECUTIONS) {
     return [];
   }
   return [

@@ -2,6 +2,7 @@ import type { ChainTable } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import type { Work } from '../../../support/work.js';
 import { withoutBlanks } from '../hidden-parts.js';
+import { blankDefinitions } from './blank-names.js';
 import { chainSteps } from './chain-steps.js';
 import { shownDecisions } from './chain-table.js';
 import { otherAnswers, taskOf, withInstructions } from './instructions.js';
@@ -16,12 +17,14 @@ export function* exerciseTable(
   build: (options: TableOptions) => Work<ChainTable>,
   options: TableOptions,
 ): Work<ChainTable> {
-  if (!options.solution) {
-    const table = yield* build(options);
-    return withInstructions(table, taskOf(table.rows, options));
+  const steps = yield* chainSteps(excerpt, shownDecisions(excerpt, options), options);
+  if (options.solution) {
+    const key = yield* build({ ...withoutBlanks(options), solvedIndices: options.blankIndices });
+    return withInstructions(key, { otherAnswers: otherAnswers(steps, excerpt, options) });
   }
 
-  const key = yield* build({ ...withoutBlanks(options), solvedIndices: options.blankIndices });
-  const steps = yield* chainSteps(excerpt, shownDecisions(excerpt, options), options);
-  return withInstructions(key, otherAnswers(steps, excerpt, options));
+  const table = yield* build(options);
+  const definitions = [...(table.definitions ?? []), blankDefinitions(steps, excerpt, options)];
+  const task = taskOf(table.rows, excerpt.model, options);
+  return withInstructions({ ...table, definitions }, { task });
 }

@@ -1,8 +1,9 @@
 import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
-import { nameIn, textbookNameIn } from '../../../model/notation/parse.js';
+import type { Model } from '../../../kernel/index.js';
 import { list } from '../../../support/text/list.js';
 import { hides } from '../hidden-parts.js';
-import { type NameScope, redefinesTextbookNames } from '../step-titles.js';
+import type { NameScope } from '../step-titles.js';
+import { isDefinedName } from './blank-names.js';
 import type { PlannedStep, TableOptions } from './planned-row.js';
 
 /* What a figure with blanks tells students to do, and what its key tells the grader to accept. */
@@ -10,7 +11,7 @@ import type { PlannedStep, TableOptions } from './planned-row.js';
 const OTHER_WITNESSES = 'Any other witness of a link is also right.';
 
 /** Says what students put into each kind of blank in these rows. */
-export function taskOf(rows: readonly TableRow[], options: TableOptions): string {
+export function taskOf(rows: readonly TableRow[], model: Model, options: TableOptions): string {
   const cells = rows.flatMap((row) => row.cells);
   const isForPen = rows.some((row) => row.isQuestion);
 
@@ -20,21 +21,39 @@ export function taskOf(rows: readonly TableRow[], options: TableOptions): string
   const executions = `In each ${frame}, ${inputs}draw the messages and any failure.`;
 
   const hasEmptyCells = cells.some(({ summary }) => summary === undefined);
-  return [hasEmptyCells && executions, witnessTask(cells, isForPen)].filter(Boolean).join(' ');
+  return [hasEmptyCells && executions, witnessTask(cells, model)].filter(Boolean).join(' ');
 }
 
-function witnessTask(cells: readonly TableCell[], isForPen: boolean): string | undefined {
+function witnessTask(cells: readonly TableCell[], model: Model): string | undefined {
   const blanks = cells.flatMap(({ relation }) => (relation?.kind === 'asked' ? relation : []));
   if (blanks.length === 0) {
     return undefined;
   }
+
+  const meaning = witnessMeaning(model);
   if (blanks.some(({ isSignBlank }) => isSignBlank)) {
-    return 'In the blank, write whether the two executions are similar. If so, name a witness.';
+    return (
+      'In the blank, write whether the two executions are similar. ' +
+      `If so, name a witness: ${meaning}.`
+    );
   }
-  const place = isForPen ? 'each box' : 'the blank of each link';
+
+  const place = cells.some((cell) => cell.hasPenBox) ? 'each box' : 'the blank of each link';
   // Every question allows for a link without a witness, so the task does not give one away.
-  const none = 'write “none” if the link has no witness';
-  return `In ${place}, name a witness (any one will do), or ${none}.`;
+  return (
+    `In ${place}, name a witness: ${meaning}. ` +
+    'Any one will do. If a link has no witness, write “none”.'
+  );
+}
+
+/** Defines a witness. With uniform agreement or a deadline, more processes are witnesses. */
+function witnessMeaning({ problem }: Model): string {
+  const view = 'the same view (input and received messages)';
+  const role = problem?.uniform
+    ? 'is correct in at least one execution, decides in both'
+    : 'is correct in both executions';
+  const until = problem?.deadline ? ' until it decides' : '';
+  return `a process that ${role}, and has ${view} in both${until}`;
 }
 
 /** What the key of a question needs to know about one of its executions. */
@@ -76,19 +95,13 @@ export function otherExecutions(
   return `For ${which}, another execution in the model is also right if its links hold${validity}`;
 }
 
-/** Whether the textbook or the author's file says which execution has this title. */
-function isDefinedName(title: string, { definitions }: NameScope): boolean {
-  if (textbookNameIn(title) && !redefinesTextbookNames(definitions)) {
-    return true;
-  }
-  const name = nameIn(title);
-  return name !== undefined && definitions?.isOwn(name) === true;
-}
-
-/** Adds instructions to a table, and to its versions for slides and for text. */
-export function withInstructions(table: ChainTable, instructions: string): ChainTable {
+/** Adds a task, or the words of a key, to a table and to its versions for slides and for text. */
+export function withInstructions(
+  table: ChainTable,
+  instructions: Pick<ChainTable, 'task' | 'otherAnswers'>,
+): ChainTable {
   const { scenes, inText } = table;
-  const instructed = <Version>(version: Version): Version => ({ ...version, instructions });
+  const instructed = <Version>(version: Version): Version => ({ ...version, ...instructions });
   return {
     ...instructed(table),
     scenes: scenes && (() => instructed(scenes())),

@@ -42,12 +42,12 @@ export function proofTable(
   // The notes are above the rows, so a question needs the same ones as its key.
   const diagrams = built.flatMap((row) => row.cells.map((it) => (it.solution ?? it).diagram));
   const instructions = options.solution
-    ? otherAnswers(steps.map(titled), scope, options)
-    : taskOf(built, options);
+    ? { otherAnswers: otherAnswers(steps.map(titled), scope, options) }
+    : { task: taskOf(built, model, options) };
   const table = {
     ...words,
     lead: [...words.lead, ...nameDefinitions(scope, steps, names)],
-    instructions: hasBlanks(options) ? instructions : undefined,
+    ...(hasBlanks(options) && instructions),
     notes: undrawnNotes(diagrams, options),
     rows: built,
   };
