@@ -8,18 +8,31 @@ import { A4_TEXT_HEIGHT } from './width.js';
 
 /** Exports a figure as TikZ, on as many pages as it needs. */
 export function pagedTikz(fit: FittedFigure, kind: FigureKind, options: ScalingOptions): string {
-  const { width, standalone, note } = options;
+  const { standalone, note } = options;
+  const within = texLimit(options);
   const source = pagesInTikz(fit, kind, options);
-  if (width?.kind !== 'tex' || standalone) {
+  if (within === undefined || standalone) {
     return source;
   }
 
   // TeX shrinks the figure further if the expression turns out to be narrower than expected.
-  const shrinking = shrinkNote(fit, width.length);
+  const shrinking = shrinkNote(fit, within);
   if (shrinking) {
     note?.(shrinking);
   }
-  return source + shrinkWarning(fit, width.length);
+  return source + shrinkWarning(fit, within);
+}
+
+/**
+ * Returns the length to which TeX shrinks a wider figure. There is none if the user has chosen a
+ * size, or if the figure has a page of its own.
+ */
+function texLimit({ width, scale, standalone }: ScalingOptions): string | undefined {
+  if (width?.kind === 'tex') {
+    return width.length;
+  }
+  const hasDefaultSize = width === undefined && scale === undefined;
+  return hasDefaultSize && !standalone ? '\\linewidth' : undefined;
 }
 
 /** The points that a caption of one line adds to a float. */
@@ -27,10 +40,9 @@ const CAPTION_HEIGHT = 25;
 
 /** Writes a figure so that LaTeX can end a page between its rows, and notes if it fits no float. */
 function pagesInTikz(fit: FittedFigure, { shorter }: FigureKind, options: ScalingOptions): string {
-  const { width, height, standalone, theme, note } = options;
+  const { height, standalone, theme, note } = options;
   const { figure, rows, scale } = fit;
-  const within = width?.kind === 'tex' ? width.length : undefined;
-  const style = { scale, standalone, within, theme };
+  const style = { scale, standalone, within: texLimit(options), theme };
   const remedy = `put it outside a figure environment${shorter ? `, or ${shorter}` : ''}`;
 
   // The height of the text on each kind of paper, in figure units before scaling.

@@ -73,7 +73,7 @@ function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): r
     ...body,
     '\\end{tikzpicture}%',
   ];
-  return within === undefined ? drawn : fitted(drawn, within);
+  return within === undefined ? drawn : fitted(drawn, figure.width * UNIT * scale, within);
 }
 
 /**
@@ -97,12 +97,16 @@ export function texText(item: TextItem): string {
   return lookOf(item).isBold ? `\\textbf{${tex(item.text)}}` : tex(item.text);
 }
 
-function fitted(picture: readonly string[], width: string): readonly string[] {
+/**
+ * Makes TeX shrink a picture of this many points if it is wider than `limit`. A picture that fits
+ * stays outside a box, because a document class may give each `tikzpicture` a page of its own.
+ */
+function fitted(picture: readonly string[], points: number, limit: string): readonly string[] {
+  const ifTooWide = `\\ifdim${decimal(points)}pt>${limit}`;
   return [
-    '\\begingroup\\setbox0\\hbox{%',
+    `${ifTooWide}\\begingroup\\setbox0\\hbox\\bgroup\\fi%`,
     ...picture,
-    `}\\ifdim\\wd0>${width}\\resizebox{${width}}{!}{\\box0}%`,
-    '\\else\\leavevmode\\box0\\fi\\endgroup%',
+    `${ifTooWide}\\egroup\\resizebox{${limit}}{!}{\\box0}\\endgroup\\fi%`,
   ];
 }
 
