@@ -35,7 +35,7 @@ export function render(drawable: Drawable, rendering: Rendering): string {
   const output = layOutAndExport(frame, rendering);
 
   if (format === 'tikz' || format === 'beamer') {
-    for (const message of characterNotes(output)) {
+    for (const message of characterNotes(output, 'figure')) {
       note?.(message);
     }
   }

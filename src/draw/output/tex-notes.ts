@@ -8,14 +8,15 @@ import { shareOf } from './width.js';
 
 /* Tells the user where LaTeX will not show a figure as it was requested. */
 
-/** Notes on the characters that a figure's TeX source could not keep. */
-export function characterNotes(source: string): readonly string[] {
+/** Notes on the characters that the TeX source of a figure or a worksheet could not keep. */
+export function characterNotes(source: string, noun: 'figure' | 'worksheet'): readonly string[] {
   const missing = missingCharacters(source);
   const accented = missingAccents(source);
   const codePoints = plural(missing.length, 'its code point', 'their code points');
+  const accents = plural(accented.length, 'an accent', 'accents');
   return [
-    ...characterNote(missing, `shows ${codePoints}`),
-    ...characterNote(accented, `leaves out ${plural(accented.length, 'an accent', 'accents')}`),
+    ...characterNote(missing, `the ${noun} shows ${codePoints}`),
+    ...characterNote(accented, `the ${noun} leaves out ${accents}`),
   ];
 }
 
@@ -27,7 +28,7 @@ function characterNote(characters: readonly string[], result: string): readonly 
   const listed = characters.slice(0, MAX_LISTED).map((it) => `${it} (${codePoint(it)})`);
   const more = characters.length > MAX_LISTED ? [`${characters.length - MAX_LISTED} more`] : [];
   return [
-    `cannot typeset ${list([...listed, ...more])} in LaTeX, so the figure ${result}; ` +
+    `cannot typeset ${list([...listed, ...more])} in LaTeX, so ${result}; ` +
       'use other characters, or --format pdf',
   ];
 }

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { sameview as inMemory } from '../../../../src/app/cli/index.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { refuses } from '../../../commands/refuses.js';
 import { sharedFolder } from '../../../folder.js';
@@ -53,4 +54,29 @@ test.each([
   const output = join(folder, `exam.${extension}`);
   const { stderr } = await sameview([...line, '--roster', roster, '-o', output]);
   expect(stderr.includes('--paper has no effect')).toBe(isIgnored);
+});
+
+const FOR_CLASS = 'worksheet --seed 7 --salt tea -n 3 --exercises witness --roster class.csv';
+
+test.each(['-o all.tex', '--format latex --split out', '-o all.tex --split out'])(
+  'with %s, one note lists the letters that LaTeX lacks, and one the accents',
+  async (output) => {
+    const files = { 'class.csv': 'name\nЯн\nNguyễn\nЯна\n' };
+    const { exit, stderr } = await inMemory(`${FOR_CLASS} ${output}`, { files });
+    expect(exit).toBe(0);
+    expect(stderr.match(/^note: .*/gm)).toEqual([
+      expect.stringMatching(/Я \(U\+042F\), н .* and а .* the worksheet shows their code points/),
+      expect.stringMatching(/ễ \(U\+1EC5\) in LaTeX, so the worksheet leaves out an accent/),
+    ]);
+  },
+);
+
+test.each([
+  ['Jörg', 'all.tex'],
+  ['Ян', 'all.html'],
+])('the name %s needs no note in %s', async (name, output) => {
+  const files = { 'class.csv': `name\n${name}\n` };
+  const { exit, stderr } = await inMemory(`${FOR_CLASS} -o ${output}`, { files });
+  expect(exit).toBe(0);
+  expect(stderr).not.toContain('cannot typeset');
 });

@@ -2,6 +2,7 @@ import { basename, dirname, extname, join } from 'node:path';
 import type { Reply } from '../../../../commands/framework/declare/declaration.js';
 import type { Files } from '../../../../commands/framework/host/files.js';
 import { render } from '../../../../draw/output/render.js';
+import { characterNotes } from '../../../../draw/output/tex-notes.js';
 import { html } from '../../print/html.js';
 import { latex } from '../../print/latex.js';
 import { fenced, markdown } from '../../print/markdown.js';
@@ -44,6 +45,12 @@ export async function documentOf(
   const { text, pictures } = markdownFiles(sheets, style, output);
   for (const [path, svg] of pictures) await files.write(path, (sink) => sink.write(svg));
   return { outcome: 'holds', form, document: text };
+}
+
+/** Notes on the characters that LaTeX documents could not keep, once for all documents. */
+export function latexNotes(documents: readonly Reply[]): readonly string[] {
+  const sources = documents.map(({ document }) => (typeof document === 'string' ? document : ''));
+  return characterNotes(sources.join(''), 'worksheet').map((message) => `note: ${message}`);
 }
 
 /** Diagrams become SVG files next to the worksheet, or text on standard output. */
