@@ -80,3 +80,14 @@ test.each([
   expect(exit).toBe(0);
   expect(stderr).not.toContain('cannot typeset');
 });
+
+test.each([
+  ['--solution --split out', 'The solutions replace 1 file in out.'],
+  ['--solution --split keys', undefined],
+  ['--split out', undefined],
+])('%s has a note only if solutions replace files', async (options, note) => {
+  const files = { 'class.csv': 'name\nAda\nAlan\n', 'out/Ada.html': '', 'keys/other.html': '' };
+  const { exit, stderr } = await inMemory(`${FOR_CLASS} --format html ${options}`, { files });
+  expect(exit).toBe(0);
+  expect(/The solutions replace.*?\./.exec(stderr)?.[0]).toBe(note);
+});
