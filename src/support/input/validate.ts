@@ -19,10 +19,11 @@ export function validator(schema: object, hint: string, example?: object): Valid
   return (json) => {
     compiled ??= compile(schema);
     if (compiled(json.value)) return undefined;
-    const error = compiled.errors![0]!;
+    const errors = compiled.errors!;
+    const error = closestError(errors);
     const showsExample = example !== undefined && error.keyword === 'required';
     const advice = showsExample ? `a minimal file is ${JSON.stringify(example)}; ${hint}` : hint;
-    return explain(json, error, advice);
+    return explain(json, error, errors, advice);
   };
 }
 
@@ -34,7 +35,49 @@ function compile(schema: object): ValidateFunction {
   return new ajv.Ajv2020({ strict: true, verbose: true, validateSchema: false }).compile(schema);
 }
 
-function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
+/**
+ * Selects the error to report. If no branch of an `anyOf` matches, Ajv lists an error for each.
+ * The writer most likely meant the branch that matches the value furthest.
+ */
+function closestError(errors: readonly ErrorObject[]): ErrorObject {
+  const compare = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+  const causes = errors.filter(({ keyword }) => !SUMMARIES.includes(keyword));
+  const closestFirst = causes.toSorted(
+    (a, b) =>
+      compare(reachedPointer(b), reachedPointer(a)) ||
+      Number(isMismatch(a)) - Number(isMismatch(b)) ||
+      compare(b.instancePath, a.instancePath),
+  );
+  return closestFirst[0]!;
+}
+
+/** The keywords whose errors only repeat that a subschema has an error. */
+const SUMMARIES = ['anyOf', 'if', 'propertyNames'];
+
+/** How far a branch matches. A mismatch in an array's first item counts as one in the array. */
+function reachedPointer(error: ErrorObject): string {
+  return isMismatch(error) ? error.instancePath.replace(/(\/0)+$/, '') : error.instancePath;
+}
+
+/** Whether the schema expects something else altogether, rather than a change to the value. */
+function isMismatch(error: ErrorObject): boolean {
+  return expectedValues(error).length > 0;
+}
+
+/** Describes the type or the values that a schema expects, or nothing for other errors. */
+function expectedValues({ keyword, params }: ErrorObject): readonly string[] {
+  if (keyword === 'type') return [TYPES[String(params['type'])]!];
+  if (keyword === 'const') return [JSON.stringify(params['allowedValue'])];
+  if (keyword === 'enum') return params['allowedValues'].map((it: unknown) => JSON.stringify(it));
+  return [];
+}
+
+function explain(
+  json: Located,
+  error: ErrorObject,
+  errors: readonly ErrorObject[],
+  hint: string,
+): Diagnostic {
   const path = error.instancePath.split('/').slice(1).map(unescapeKey);
   const extra: unknown = error.params['additionalProperty'];
   if (typeof extra === 'string')
@@ -44,23 +87,21 @@ function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
       message: `unknown field ${quote(extra)}`,
       hint,
     };
-  const message = `${nameOf(path)} ${describeError(error)}`;
+  const message = `${nameOf(path)} ${describeError(error, errors)}`;
   return { code: 'format.schema', at: json.at(path), message, hint };
 }
 
-/** Describes a violation without JSON Schema jargon. */
-function describeError(error: ErrorObject): string {
+/** Describes a violation without JSON Schema jargon. A mismatch lists what any branch allows. */
+function describeError(error: ErrorObject, errors: readonly ErrorObject[]): string {
   const { keyword, params, propertyName, message } = error;
   const limit = String(params['limit']);
   if (propertyName !== undefined) return `cannot have the field ${quote(propertyName)}`;
+  if (isMismatch(error)) {
+    const branches = errors.filter(({ instancePath }) => instancePath === error.instancePath);
+    return `must be ${list([...new Set(branches.flatMap(expectedValues))], 'or')}`;
+  }
+
   switch (keyword) {
-    case 'const':
-      return `must be ${JSON.stringify(params['allowedValue'])}`;
-    case 'enum':
-      return `must be ${list(
-        params['allowedValues'].map((it: unknown) => JSON.stringify(it)),
-        'or',
-      )}`;
     case 'required': {
       // Without its kind, nothing says which other fields a value needs.
       const missing =
@@ -70,8 +111,6 @@ function describeError(error: ErrorObject): string {
       const fields = missing.map((it) => quote(it));
       return `is missing the ${plural(fields.length, 'field')} ${list(fields)}`;
     }
-    case 'type':
-      return `must be ${TYPES[String(params['type'])]}`;
     case 'minimum':
       return `must be at least ${limit}`;
     case 'maximum':
