@@ -13,7 +13,8 @@ import { atSlot, type Server } from '../protocol/server.js';
 import type { SafetyViolation } from '../protocol/violation.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import { PAXOS_WORDS } from './slot-grid.js';
-import { describeSlots, ranges, storyEventText, violationText } from './text.js';
+import { stepTexts } from './story-steps.js';
+import { describeSlots, ranges, violationText } from './text.js';
 import { type UsedPromises, usedPromises } from './used-promises.js';
 
 /*
@@ -27,8 +28,9 @@ export function slotsByEvent(
   { events, violation }: StoryOutcome,
   names: Names,
 ): SlotHistory {
-  const steps = events.map((event): SlotStep => {
-    const words = storyEventText(event, names);
+  const texts = stepTexts(story, events, names);
+  const steps = events.map((event, i): SlotStep => {
+    const words = texts[i]!;
     if (event.kind === 'loss') return { words };
     const { servers, events: done } = event.transition;
     return {
@@ -74,10 +76,16 @@ function cellsOf(it: SafetyViolation): SlotStep['broken'] {
   return [{ server: it.server, slot: it.kind === 'order' ? it.executed : it.slot }];
 }
 
+/** A server campaigns during phase 1, and leads only once it has begun phase 2. */
 export function statusText({ isUp, promised, leading }: Server): string {
   const promise = `promised ${promised || 'nothing'}`;
   if (!isUp) return `down, ${promise}`;
-  return leading === undefined ? promise : `leads ballot ${leading.ballot}`;
+  if (leading === undefined) return promise;
+  return leading.phase === 1 ? `campaigns, ballot ${leading.ballot}` : leaderText(leading.ballot);
+}
+
+function leaderText(ballot: number): string {
+  return `leads ballot ${ballot}`;
 }
 
 /** Once a server has learned the chosen value, its own vote is no longer shown. */
@@ -126,6 +134,8 @@ export function slotsByStage(story: Story, found: StoryOutcome, names: Names): S
     }
     const events = stage.map(({ event }) => event);
     const quorums = events.flatMap((it) => (used.get(it)?.last === it ? used.get(it)! : []));
+    // Completing phase 1 is not an event, so no `after` above need show it.
+    for (const { leader, ballot } of quorums) standings[leader] = leaderText(ballot);
     const sentences = quorums.map((it) => usedPromisesText(it, names));
     return {
       words: [caption(stage[0]!.stage, events, names), ...sentences].join('; '),

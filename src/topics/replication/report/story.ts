@@ -14,7 +14,8 @@ import { narrative } from './narrative.js';
 import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
-import { SAFETY_WORDS, storyEventText, violationText } from './text.js';
+import { stepTexts } from './story-steps.js';
+import { SAFETY_WORDS, violationText } from './text.js';
 
 /*
  * The report of `replicate story`. A story is a scripted Multi-Paxos scenario. `found` is what
@@ -57,12 +58,16 @@ function outcomeText(servers: readonly Server[]): string {
 }
 
 function stepByStep(story: Story, { events }: StoryOutcome, style: Style): string {
-  let table = slotTable(story.start, style);
+  const texts = stepTexts(story, events, DEFAULT_NAMES);
+  let servers = story.start;
+  let table = slotTable(servers, style);
   const lines = events.map((event, i) => {
     const before = table;
-    if (event.kind === 'action' && event.transition.events.length > 0)
-      table = slotTable(event.transition.servers, style);
-    return `${i + 1}. ${storyEventText(event, DEFAULT_NAMES)}\n${table === before ? '' : table}`;
+    if (event.kind === 'action' && event.transition.servers !== servers) {
+      servers = event.transition.servers;
+      table = slotTable(servers, style);
+    }
+    return `${i + 1}. ${texts[i]}\n${table === before ? '' : table}`;
   });
   return lines.join('');
 }

@@ -83,7 +83,8 @@ function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
   );
 }
 
-function actionText(action: Action, names: Names): string {
+/** Describes an action without naming its server. */
+export function actionText(action: Action, names: Names): string {
   switch (action.kind) {
     case 'deliver':
       return (

@@ -5,6 +5,7 @@ import type { Story, StoryOutcome } from '../story/story.js';
 /** The servers whose promises a leader had when it began phase 2. It ignores all other promises. */
 export interface UsedPromises {
   readonly leader: number;
+  readonly ballot: number;
   readonly servers: readonly number[];
   /** The last of these promises to be made. */
   readonly last: PaxosEvent;
@@ -49,5 +50,5 @@ function finish(attempt: Attempt | undefined, promisers: readonly number[]): voi
   if (attempt === undefined) return;
   const servers = [...new Set(promisers)].sort((a, b) => a - b);
   const last = attempt.promises.findLast((it) => servers.includes(it.server))!;
-  attempt.used = { leader: attempt.leader, servers, last };
+  attempt.used = { leader: attempt.leader, ballot: attempt.ballot, servers, last };
 }

@@ -23,7 +23,7 @@ describe('replicate shows a scripted Multi-Paxos execution', () => {
     expect(exit).toBe(0);
     expect(stdout).toContain(
       '2. p0 campaigns: begins ballot 1 for slots 1 and above\n' +
-        '  slot  1\n  p0    -  leads ballot 1\n',
+        '  slot  1\n  p0    -  campaigns, ballot 1\n',
     );
     expect(stdout).toContain('6. p0 crashes\n  slot  1\n  p0    a1 @1  down, promised 1\n');
     expect(stdout).toContain('"prepare 1" from p0 to p2 is lost\n');
