@@ -25,13 +25,13 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
   if (trace.steps.length > MAX_STEPS) return tooLong(trace.steps.length);
   const { run, names } = trace.run;
   const { title, words, steps } = traceSlots(trace, DEFAULT_NAMES);
-  const lengths = trace.steps.map(({ kept }) => kept);
+  const lengths = [names.map(() => 0), ...trace.steps.map(({ kept }) => kept)];
   return runSubject({
     file,
     title,
     verdict: verdictOf(trace.verdict),
     run,
-    steps: logSteps(steps, names.length, lengths),
+    steps: logSteps(steps, lengths),
     slotWords: words,
     names,
     remarks: [...(trace.raft ? [] : [GUESSED]), ...(trace.verdict.remarks ?? [])],
@@ -64,7 +64,6 @@ export function replicationSubject(
     run: runOf(story, found),
     steps: logSteps(
       slotsByEvent(story, found, DEFAULT_NAMES).steps,
-      story.start.length,
       recordStory(story, found).lengths(),
     ),
     remarks: [LEGEND],
@@ -83,14 +82,9 @@ function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verd
   return { tone: 'good', words: `Safe so far: ${SAFETY_WORDS}. ${rest} still in transit.` };
 }
 
-/** `lengths` gives each server's event count after every step except the first. */
-function logSteps(
-  steps: readonly SlotStep[],
-  servers: number,
-  lengths: Iterable<Prefix>,
-): readonly RunStep[] {
-  const all = [new Array<number>(servers).fill(0), ...lengths];
-  return steps.map((it, i) => ({ learned: [], ...it, kept: all[i] ?? all.at(-1)! }));
+/** `lengths` gives each server's event count after every step. */
+function logSteps(steps: readonly SlotStep[], lengths: readonly Prefix[]): readonly RunStep[] {
+  return steps.map((it, i) => ({ learned: [], ...it, kept: lengths[i] ?? lengths.at(-1)! }));
 }
 
 /** A page with more steps opens too slowly. */

@@ -31,8 +31,12 @@ interface TimedAct {
   readonly event: RecordedEvent;
 }
 
-/** `lead` means that a simulated leader completes phase 1, but has nothing to propose yet. */
-export type RecordedEvent = TraceEvent | { readonly event: 'lead'; readonly ballot: BallotName };
+/**
+ * `lead` means that a simulated leader completes phase 1, but has nothing to propose yet. `down`
+ * means that a server crashed before the recording began.
+ */
+export type RecordedEvent =
+  TraceEvent | { readonly event: 'lead'; readonly ballot: BallotName } | { readonly event: 'down' };
 
 /** Replays actions in order. Returns each transition, and the whole sequence as a run. */
 export function replay(
@@ -139,6 +143,12 @@ export class RunRecorder {
     this.#stepEnds.push(this.#logs.map((log) => log.length));
   }
 
+  /** Records that a server is down from the start. Call this before the first step. */
+  startDown(server: number): void {
+    this.#time++;
+    this.#recordAct(server, { event: 'down' });
+  }
+
   /**
    * Records an action whose messages are known. A message delivered twice is drawn as sent twice.
    */
@@ -237,9 +247,10 @@ export class RunRecorder {
     return this.#prepares.get(slot + ballot) ?? this.#prepares.get(ballot) ?? ballot;
   }
 
-  #recordAct(server: number, it: TraceEvent): void {
+  #recordAct(server: number, it: RecordedEvent): void {
     this.#acts.push({ server, time: this.#time, event: it });
-    if (it.event === 'crash') this.#add(server, { kind: 'checkpoint', label: DOWN });
+    if (it.event === 'crash' || it.event === 'down')
+      this.#add(server, { kind: 'checkpoint', label: DOWN });
     if (it.event === 'recover') this.#add(server, { kind: 'checkpoint', label: 'up' });
     if (it.event === 'chosen') this.#add(server, { kind: 'decide', value: valueLabel(it) });
   }

@@ -17,8 +17,8 @@ export function storyAccount(story: Story, found: StoryOutcome, names: Names): A
   const ending = violationNotInTitle
     ? [`This violates ${violationText(violationNotInTitle, names)}.`]
     : [];
-  const caption =
-    [...startWords(story), ...sentencesOf(events, names), ...ending].join(' ') || undefined;
+  const opening = [...downWords(story, names), ...knownWords(story)];
+  const caption = [...opening, ...sentencesOf(events, names), ...ending].join(' ') || undefined;
   return {
     title: story.title ?? titleOf(events, found, names),
     caption,
@@ -27,8 +27,14 @@ export function storyAccount(story: Story, found: StoryOutcome, names: Names): A
   };
 }
 
+function downWords({ start }: Story, names: Names): readonly string[] {
+  const down = start.filter(({ isUp }) => !isUp).map(({ id }) => processName(names, id));
+  if (down.length === 0) return [];
+  return [`${list(down)} ${plural(down.length, 'is', 'are')} down at the start.`];
+}
+
 /** The slots that every server knows from the start, which no message mentions. */
-function startWords({ start }: Story): readonly string[] {
+function knownWords({ start }: Story): readonly string[] {
   const known = start.map(({ chosen }) => new Set(chosen.map(({ slot }) => slot)));
   const slots = [...known[0]!].filter((slot) => known.every((it) => it.has(slot)));
   if (slots.length === 0) return [];

@@ -7,9 +7,12 @@ export function runOf(story: Story, found: Pick<StoryOutcome, 'events'>): Run {
   return recordStory(story, found).run();
 }
 
-/** Records a story, with one step per story event. */
+/** Records a story, with one step for its initial state and one per story event. */
 export function recordStory(story: Story, { events }: Pick<StoryOutcome, 'events'>): RunRecorder {
   const recorder = new RunRecorder(story.start.length);
+  for (const { id, isUp } of story.start) if (!isUp) recorder.startDown(id);
+  recorder.endStep();
+
   for (const event of events) {
     if (event.kind === 'loss') recorder.lose(event.message);
     else recorder.record(event.action, event.transition);

@@ -46,3 +46,17 @@ test('the promise that completes a quorum has an effect, even without proposals'
   const text = await told({ steps: [{ campaign: 0 }, { deliver: 'all' }] }, '--steps');
   expect(text).toContain('p0 receives "promise 1" from p1: leads ballot 1\n');
 });
+
+law([cluster, fc.boolean()], { numRuns: draws(100) })(
+  'exactly the servers that start down are drawn as down',
+  async ({ servers, others }, recovers) => {
+    const state = others.map((server) => ({ server, down: true }));
+    const recoveries = recovers ? others.map((recover) => ({ recover })) : [];
+    const story = { servers, state, steps: [{ campaign: 0 }, { lose: 'all' }, ...recoveries] };
+    const down = (await told(story, '--format svg')).matchAll(/p(\d): starts down/g);
+    expect([...down].map(([, server]) => Number(server))).toEqual(others);
+
+    const everyMessage = await told(story, '--format svg --messages all');
+    expect(everyMessage.includes(recovers ? '>down<' : '>crash<')).toBe(others.length > 0);
+  },
+);

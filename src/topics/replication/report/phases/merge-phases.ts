@@ -22,6 +22,7 @@ export interface MergedStep {
     | 'ignore'
     | 'resend'
     | 'arrival'
+    | 'down'
     | 'crash'
     | 'recover';
   readonly ballot: string | undefined;
@@ -136,6 +137,7 @@ class Merger {
       this.#step(server, kind, ballot, [...earlier, ...received]);
     switch (event.event) {
       case 'prepare':
+      case 'down':
       case 'crash':
       case 'recover':
         return step(event.event);

@@ -80,6 +80,7 @@ const LOOKS: Readonly<Record<MergedStep['kind'], StepLook>> = {
   ignore: { heading: 'ignores' },
   resend: { heading: 'resends' },
   arrival: { kind: 'arrival', heading: 'receives' },
+  down: { kind: 'crash', heading: 'starts down' },
   crash: { kind: 'crash', heading: 'crashes' },
   recover: { kind: 'recovery', heading: 'recovers' },
 };
