@@ -26,15 +26,20 @@ export function tableOption() {
 
 /**
  * Renders the slot tables after these steps, or only the one selected with --table, as text and as
- * a figure.
+ * a figure. `preface` begins the caption of the first table that is shown.
  * @throws CommandError
  */
 export function slotsAnswer(
   history: SlotHistory,
   steps: readonly number[],
   options: OutputForm & { readonly table?: number | undefined },
+  preface?: string,
 ): Pick<Answer, 'text' | 'textHasPicture' | 'drawable'> {
-  const tables = slotTables(history, chosenTables(steps, options.table));
+  const shown = chosenTables(steps, options.table);
+  const prefaced = history.steps.map((step, i) =>
+    preface && i === shown[0] ? { ...step, words: `${preface} ${step.words}` } : step,
+  );
+  const tables = slotTables({ ...history, steps: prefaced }, shown);
   return {
     drawable: () => tables,
     textHasPicture: true,

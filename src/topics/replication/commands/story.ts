@@ -19,6 +19,7 @@ import { changingSteps } from '../report/slot-grid.js';
 import { storyData, storyText } from '../report/story.js';
 import { storyAccount } from '../report/story-account.js';
 import { slotsByEvent, slotsByStage } from '../report/story-slots.js';
+import { brokenRuleText } from '../report/text.js';
 import { playStory } from '../story/play-story.js';
 import { readStory } from '../story/read-story.js';
 import { recordStory } from '../story/run-of.js';
@@ -96,7 +97,8 @@ export const declareStory: Declare = (replicate, context, toAction) => {
           played.found,
           namingOf(options) ?? DEFAULT_NAMES,
         );
-        return { ...answer, ...slotsAnswer(history, changingSteps(history), options) };
+        const rule = brokenRuleText(played.story.cluster);
+        return { ...answer, ...slotsAnswer(history, changingSteps(history), options, rule) };
       }),
     );
 };

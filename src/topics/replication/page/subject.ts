@@ -10,7 +10,7 @@ import { capitalize } from '../../../support/text/capitalize.js';
 import { count, grouped, plural } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { slotsByEvent } from '../report/story-slots.js';
-import { SAFETY_WORDS, violationText } from '../report/text.js';
+import { brokenRuleText, SAFETY_WORDS, violationText } from '../report/text.js';
 import { traceConclusion } from '../report/trace-answer.js';
 import { traceSlots } from '../report/trace-slots.js';
 import { recordStory, runOf } from '../story/run-of.js';
@@ -57,6 +57,7 @@ export function replicationSubject(
   file: string,
 ): SubjectResult {
   if (found.events.length > MAX_STEPS) return tooLong(found.events.length);
+  const rule = brokenRuleText(story.cluster);
   return runSubject({
     file,
     title: story.title ?? 'State machine replication',
@@ -66,7 +67,7 @@ export function replicationSubject(
       slotsByEvent(story, found, DEFAULT_NAMES).steps,
       recordStory(story, found).lengths(),
     ),
-    remarks: [LEGEND],
+    remarks: rule ? [rule, LEGEND] : [LEGEND],
   });
 }
 

@@ -2,7 +2,6 @@ import type { Style } from '../../../report/style.js';
 import { count, grouped, groupedCount } from '../../../support/text/count.js';
 import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
 import { type Instance, startOf } from '../protocol/instance.js';
-import { BREAKABLE_RULES } from '../protocol/rule.js';
 import type { Recording } from '../protocol/run-recorder.js';
 import type { Action } from '../protocol/step.js';
 import type { Exploration } from '../search/explore.js';
@@ -10,7 +9,7 @@ import type { ScheduleTotals } from '../search/schedule.js';
 import type { Liveness } from '../search/stable-leader.js';
 import type { Account } from './phases/phase-picture.js';
 import { deliveredOnly, type MessagesChoice, replayToRun, smallPicture } from './picture.js';
-import { describeInstance, SAFETY_WORDS, violationText } from './text.js';
+import { brokenRuleText, describeInstance, SAFETY_WORDS, violationText } from './text.js';
 
 /*
  * The reports of `replicate explore`, `live` and `schedules`. An exploration model-checks an
@@ -55,17 +54,13 @@ export function counterexampleAccount(
   names: Names,
 ): Account {
   const title = `Multi-Paxos violates ${violationText(violation, names)}`;
-  return { title, caption: brokenRule(instance), names, violation };
+  return { title, caption: brokenRuleText(instance.cluster), names, violation };
 }
 
 /** Describes the instance and the rule that its servers break. */
 function instanceText(instance: Instance): string {
-  const rule = brokenRule(instance);
+  const rule = brokenRuleText(instance.cluster);
   return `Instance: ${describeInstance(instance)}.\n${rule ? `${rule}\n` : ''}`;
-}
-
-function brokenRule({ cluster: { broken } }: Instance): string | undefined {
-  return broken && `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).`;
 }
 
 function counterexampleText(exploration: Violated, choice: MessagesChoice): string {

@@ -2,13 +2,22 @@ import { addToGroup } from '../../../support/collections/groups.js';
 import { plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import { shortValue } from '../protocol/command.js';
+import { breaksRule } from '../protocol/breaks-rule.js';
+import { type Cluster, quorum } from '../protocol/cluster.js';
+import { sameValue, shortValue } from '../protocol/command.js';
 import type { MessageOf, PaxosMessage, Vote } from '../protocol/message.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
 import type { Server } from '../protocol/server.js';
-import type { Transition } from '../protocol/step.js';
+import { serverOf, type Transition } from '../protocol/step.js';
 import type { Story, StoryEvent, StoryOutcome } from '../story/story.js';
-import { describeSlots, ranges, reasonText, storyEventText, votesText } from './text.js';
+import {
+  actionText,
+  describeSlots,
+  ranges,
+  reasonText,
+  storyEventText,
+  votesText,
+} from './text.js';
 
 /**
  * Narrates a story, which is a scripted Multi-Paxos scenario: each campaign (a server starts phase
@@ -26,6 +35,7 @@ interface ReportedVote extends Vote {
 }
 
 class Narrator {
+  readonly #cluster: Cluster;
   #servers: readonly Server[];
   /** The promises that each leader has received: their senders and the votes they reported. */
   readonly #reports = new Map<number, { readonly by: number[]; readonly votes: ReportedVote[] }>();
@@ -34,6 +44,7 @@ class Narrator {
   readonly #executed = new Map<number, number[]>();
 
   constructor(story: Story) {
+    this.#cluster = story.cluster;
     this.#servers = story.start;
   }
 
@@ -69,7 +80,14 @@ class Narrator {
         ? this.#narrateDelivery(action.message, transition)
         : this.#narrateAction(event);
     const proposals = this.#proposed(events.filter((it) => it.kind === 'propose'));
-    return [...news, ...proposals, ...events.flatMap(choiceWords)];
+    const choices = events.flatMap((it) => choiceWords(it, this.#cluster));
+    return [...news, ...this.#narrateBreach(event), ...proposals, ...choices];
+  }
+
+  #narrateBreach({ action }: ActionEvent): readonly string[] {
+    const id = serverOf(action);
+    if (!breaksRule(this.#cluster, this.#servers[id]!, action)) return [];
+    return [`p${id} breaks the rule when it ${actionText(action, DEFAULT_NAMES)}.`];
   }
 
   /** Narrates an action other than a delivery, such as a campaign, crash, recovery or request. */
@@ -89,8 +107,11 @@ class Narrator {
       machine.executed === 0
         ? 'has executed nothing'
         : `has executed ${machine.executed === 1 ? 'slot 1' : `slots 1–${machine.executed}`}`;
+    const opening = `p${id} campaigns. ${known} and ${done}.`;
+    if (this.#cluster.broken === 'skip-phase-1')
+      return [opening, `It uses ballot ${campaign.ballot} without asking for promises.`];
     return [
-      `p${id} campaigns. ${known} and ${done}.`,
+      opening,
       `Phase 1 with ballot ${campaign.ballot}: one message ` +
         `covers ${describeSlots(campaign.slots)}.`,
       `  p${id} itself ${votesText(own)}.`,
@@ -146,19 +167,27 @@ class Narrator {
     ];
   }
 
-  /** The highest-ballot report wins. Any other reported values are listed too. */
-  #proposalReason({ server, slot, why }: Proposing): string {
+  /** Names the report that the leader adopts, and lists any others too. */
+  #proposalReason({ server, slot, value, why }: Proposing): string {
     if (why.kind !== 'reported') return reasonText(why);
     const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);
-    const others = reported.filter((vote) => vote.ballot !== why.ballot);
+    const others = reported.filter(
+      (vote) => vote.ballot !== why.ballot || !sameValue(vote.value, value),
+    );
     if (others.length === 0) return reasonText(why);
     const less = list(others.map((vote) => `${shortValue(vote.value)} with ballot ${vote.ballot}`));
     return `${reasonText(why)}; also reported: ${less}`;
   }
 }
 
-function choiceWords(it: PaxosEvent): readonly string[] {
+function choiceWords(it: PaxosEvent, cluster: Cluster): readonly string[] {
   if (it.kind !== 'chosen' || it.ballot === undefined) return [];
+  const votes = quorum(cluster);
+  if (2 * votes <= cluster.servers)
+    return [
+      `Slot ${it.slot}: p${it.server} announces that ${shortValue(it.value)} is chosen, although ` +
+        `only ${votes} of ${cluster.servers} servers voted for it.`,
+    ];
   const accepted = `Slot ${it.slot}: a quorum has accepted ${shortValue(it.value)}`;
   return [`${accepted}, so it is chosen. p${it.server} tells the others.`];
 }

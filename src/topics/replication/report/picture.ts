@@ -3,7 +3,7 @@ import { render } from '../../../draw/output/render.js';
 import type { PhaseDiagram } from '../../../draw/phases/phase-diagram.js';
 import { fates } from '../../../model/events/fates.js';
 import type { Event, Run } from '../../../model/events/run.js';
-import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
+import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { Cluster } from '../protocol/cluster.js';
 import { type Recording, recordActions } from '../protocol/run-recorder.js';
 import type { Server } from '../protocol/server.js';
@@ -23,7 +23,7 @@ export function messagePicture(
   { messages }: MessagesChoice,
 ): PhaseDiagram | Picture {
   if (messages !== 'all') return phasePicture(recording, account);
-  return runPicture(recording.run, account.title, account.caption, account.names);
+  return runPicture(recording.run, account.title, account);
 }
 
 /** Maximum number of arrows in a text diagram that accompanies a report. */
@@ -45,8 +45,12 @@ export function smallPicture(
  * A diagram of the servers' messages, in the order in which they are sent, received and lost. A
  * decision is drawn where a server learns a chosen value.
  */
-export function runPicture(run: Run, name: string, caption?: string, names?: Names): Picture {
-  const picture = single({ run, name }, { remarks: [GLOSSARY], names });
+export function runPicture(
+  run: Run,
+  name: string,
+  { caption, names, isBroken }: Omit<Account, 'title'> = {},
+): Picture {
+  const picture = single({ run, name }, { remarks: isBroken ? [] : [GLOSSARY], names });
   const cells = picture.cells.map((cell) => ({
     ...cell,
     diagram: { ...cell.diagram, marksContinuation: true },

@@ -5,11 +5,12 @@ import { shortValue } from '../protocol/command.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import type { Account } from './phases/phase-picture.js';
-import { ranges, violationText } from './text.js';
+import { brokenRuleText, ranges, violationText } from './text.js';
 
 /**
  * The title and caption of a story's figure, which say what happens. A story is a scripted
- * Multi-Paxos scenario.
+ * Multi-Paxos scenario. If its servers break a rule, the caption names the rule, and gives none of
+ * the reasons that hold only for correct servers.
  */
 export function storyAccount(story: Story, found: StoryOutcome, names: Names): Account {
   const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
@@ -17,13 +18,16 @@ export function storyAccount(story: Story, found: StoryOutcome, names: Names): A
   const ending = violationNotInTitle
     ? [`This violates ${violationText(violationNotInTitle, names)}.`]
     : [];
-  const opening = [...downWords(story, names), ...knownWords(story)];
-  const caption = [...opening, ...sentencesOf(events, names), ...ending].join(' ') || undefined;
+  const rule = brokenRuleText(story.cluster);
+  const isBroken = rule !== undefined;
+  const opening = [...(isBroken ? [rule] : []), ...downWords(story, names), ...knownWords(story)];
+  const sentences = sentencesOf(events, { names, isBroken });
   return {
-    title: story.title ?? titleOf(events, found, names),
-    caption,
+    title: story.title ?? titleOf(events, found, { names, isBroken }),
+    caption: [...opening, ...sentences, ...ending].join(' ') || undefined,
     names,
     violation: found.violation,
+    isBroken,
   };
 }
 
@@ -43,8 +47,18 @@ function knownWords({ start }: Story): readonly string[] {
 
 type Proposal = Extract<PaxosEvent, { readonly kind: 'propose' }>;
 
-function titleOf(events: readonly PaxosEvent[], { violation }: StoryOutcome, names: Names): string {
+interface Wording {
+  readonly names: Names;
+  readonly isBroken: boolean;
+}
+
+function titleOf(
+  events: readonly PaxosEvent[],
+  { violation }: StoryOutcome,
+  { names, isBroken }: Wording,
+): string {
   if (violation) return `Multi-Paxos violates ${violationText(violation, names)}`;
+  if (isBroken) return 'Multi-Paxos with a broken rule: no violation so far';
   if (events.some((it) => it.kind === 'propose' && it.why.kind === 'reported'))
     return 'Multi-Paxos: a new leader keeps a value that may have been chosen';
   const slots = new Set(events.flatMap((it) => (it.kind === 'chosen' ? it.slot : [])));
@@ -57,7 +71,8 @@ function titleOf(events: readonly PaxosEvent[], { violation }: StoryOutcome, nam
 const [MAX_SENTENCES, MAX_PROPOSALS] = [5, 3];
 
 /** One sentence for each crash, and for each series of proposals that have the same reason. */
-function sentencesOf(events: readonly PaxosEvent[], names: Names): readonly string[] {
+function sentencesOf(events: readonly PaxosEvent[], wording: Wording): readonly string[] {
+  const { names } = wording;
   const parts: (string | Proposal[])[] = [];
   for (const event of events) {
     const last = parts.at(-1);
@@ -70,7 +85,7 @@ function sentencesOf(events: readonly PaxosEvent[], names: Names): readonly stri
   const all = parts
     .slice(-MAX_SENTENCES)
     .map((part, i, shown) =>
-      Array.isArray(part) ? proposalSentence(part, shown[i - 1], names) : part,
+      Array.isArray(part) ? proposalSentence(part, shown[i - 1], wording) : part,
     );
   return parts.length > all.length ? ['…', ...all] : all;
 }
@@ -82,7 +97,7 @@ function isSameSeries(a: Proposal, b: Proposal): boolean {
 function proposalSentence(
   proposals: readonly Proposal[],
   before: string | Proposal[] | undefined,
-  names: Names,
+  { names, isBroken }: Wording,
 ): string {
   const { server, ballot, why } = proposals[0]!;
   const { length } = proposals;
@@ -100,8 +115,10 @@ function proposalSentence(
     ? 'It then proposes'
     : `In ballot ${ballot}, ${processName(names, server)} proposes`;
   if (why.kind === 'command') return `${start} the client ${plural(length, 'command')} ${values}.`;
+  const proposal = `${start} the reported ${plural(length, 'value')} ${values}`;
+  if (isBroken) return `${proposal}.`;
   const reason = `${plural(length, 'it was', 'they were')} accepted and may already be chosen`;
-  return `${start} the reported ${plural(length, 'value')} ${values}, because ${reason}.`;
+  return `${proposal}, because ${reason}.`;
 }
 
 function slotsWords(slots: readonly number[]): string {

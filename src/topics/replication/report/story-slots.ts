@@ -123,10 +123,10 @@ export function slotsByStage(story: Story, found: StoryOutcome, names: Names): S
     .flatMap((segment) => STAGES.map((stage) => segment.filter((it) => it.stage === stage)))
     .filter((stage) => stage.length > 0);
   const used = usedPromises(story, found);
+  const skipsPhaseOne = story.cluster.broken === 'skip-phase-1';
   const unused = new Set<string>();
   const steps = stages.map((stage): SlotStep => {
-    for (const { event, after } of stage) {
-      if (segmentKeyOf(event) === undefined) continue;
+    for (const { event, after } of stage.filter((it) => segmentKeyOf(it.event) !== undefined)) {
       if (used.get(event)?.servers.includes(after.id) === false)
         unused.add(`${after.id} ${after.promised}`);
       const remark = unused.has(`${after.id} ${after.promised}`) ? ', but not used' : '';
@@ -134,12 +134,17 @@ export function slotsByStage(story: Story, found: StoryOutcome, names: Names): S
     }
     const events = stage.map(({ event }) => event);
     const quorums = events.flatMap((it) => (used.get(it)?.last === it ? used.get(it)! : []));
-    // Completing phase 1 is not an event, so no `after` above need show it.
+    // A leader logs no event when it completes phase 1, so its status is set from its quorum.
     for (const { leader, ballot } of quorums) standings[leader] = leaderText(ballot);
+    const learned = stage.flatMap(({ event, after }) => learnedIn(event, after));
+    if (skipsPhaseOne && stage[0]!.stage === 'phase 1') {
+      const words = `${processName(names, events[0]!.server)} skips phase 1`;
+      return { words, learned, standings: [...standings] };
+    }
     const sentences = quorums.map((it) => usedPromisesText(it, names));
     return {
       words: [caption(stage[0]!.stage, events, names), ...sentences].join('; '),
-      learned: stage.flatMap(({ event, after }) => learnedIn(event, after)),
+      learned,
       standings: [...standings],
       asked: events.find((it) => 'slots' in it)?.slots,
     };

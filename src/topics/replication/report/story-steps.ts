@@ -1,4 +1,5 @@
 import { type Names, processName } from '../../../support/text/names.js';
+import { breaksRule } from '../protocol/breaks-rule.js';
 import { serverOf } from '../protocol/step.js';
 import type { Story, StoryEvent } from '../story/story.js';
 import { actionText, storyEventText } from './text.js';
@@ -24,6 +25,6 @@ export function stepTexts(
       beginsToLead && transition.events.length === 0
         ? `${processName(names, id)} ${actionText(action, names)}: leads ballot ${leading.ballot}`
         : storyEventText(event, names);
-    return text;
+    return breaksRule(story.cluster, before, action) ? `${text} (this breaks the rule)` : text;
   });
 }

@@ -15,7 +15,7 @@ import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
 import { stepTexts } from './story-steps.js';
-import { SAFETY_WORDS, violationText } from './text.js';
+import { brokenRuleText, SAFETY_WORDS, violationText } from './text.js';
 
 /*
  * The report of `replicate story`. A story is a scripted Multi-Paxos scenario. `found` is what
@@ -33,10 +33,12 @@ export function storyText(
 ): string {
   const words = steps ? stepByStep(story, found, style) : narrative(story, found);
   const title = story.title === undefined ? '' : `${visible(story.title)}\n\n`;
-  const account = { title: storyName(story), violation: found.violation };
+  const rule = brokenRuleText(story.cluster);
+  const isBroken = rule !== undefined;
+  const account = { title: storyName(story), violation: found.violation, isBroken };
   const picture = smallPicture(recordStory(story, found).recording(), account, { messages });
   return (
-    `${title}Before:\n${slotTable(story.start, style)}` +
+    `${title}${rule ? `${rule}\n\n` : ''}Before:\n${slotTable(story.start, style)}` +
     `${outcomes ? outcomeText(story.start) : ''}\n${words}\n` +
     `After:\n${slotTable(found.servers, style)}${machineText(found)}\n` +
     `${verdict(found, style)}${picture}`
@@ -96,7 +98,7 @@ function machineText({ servers }: StoryOutcome): string {
 }
 
 /** A story and its outcome as JSON data. */
-export function storyData({ title, start: before }: Story, found: StoryOutcome): object {
+export function storyData({ title, cluster, start: before }: Story, found: StoryOutcome): object {
   const { events, servers, underway, violation } = found;
   const happened = events.map((event) =>
     event.kind === 'loss'
@@ -116,7 +118,7 @@ export function storyData({ title, start: before }: Story, found: StoryOutcome):
     log: chosen.map(({ slot, value }) => ({ slot, value: shortValue(value) })),
   }));
   const verdict = violation === undefined ? 'safe' : 'violated';
-  return { title, verdict, violation, before, happened, after, underway };
+  return { title, broken: cluster.broken, verdict, violation, before, happened, after, underway };
 }
 
 /** Maximum number of slots shown, counting back from the last. */

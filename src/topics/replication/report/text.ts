@@ -1,11 +1,13 @@
 import { count, plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
+import type { Cluster } from '../protocol/cluster.js';
 import { formatValue, shortValue } from '../protocol/command.js';
 import type { Instance } from '../protocol/instance.js';
 import type { PaxosMessage, Slots, Vote } from '../protocol/message.js';
 import { messageLabel } from '../protocol/message-label.js';
 import type { PaxosEvent, ProposalReason } from '../protocol/reaction.js';
+import { BREAKABLE_RULES } from '../protocol/rule.js';
 import { type Action, serverOf, type Transition } from '../protocol/step.js';
 import type { SafetyViolation } from '../protocol/violation.js';
 import type { StoryEvent } from '../story/story.js';
@@ -139,6 +141,11 @@ export function violationText(violation: SafetyViolation, names: Names): string 
         `before learning the value for slot ${violation.missing}`
       );
   }
+}
+
+/** A sentence that names the rule that the servers break, if any. */
+export function brokenRuleText({ broken }: Cluster): string | undefined {
+  return broken && `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).`;
 }
 
 /** Describes the properties of a safe state. */

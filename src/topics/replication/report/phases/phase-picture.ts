@@ -19,6 +19,8 @@ export interface Account {
   /** The servers' names; default p0, p1 and so on. */
   readonly names?: Names | undefined;
   readonly violation?: SafetyViolation | undefined;
+  /** Whether to omit the note on how correct servers behave, because these break a rule. */
+  readonly isBroken?: boolean;
 }
 
 /** A diagram with one box per server and phase, and one arrow per phase and receiver. */
