@@ -38,7 +38,9 @@ function witnessTask(cells: readonly TableCell[], model: Model): string | undefi
     );
   }
 
-  const place = cells.some((cell) => cell.hasPenBox) ? 'each box' : 'the blank of each link';
+  const place = cells.some((cell) => cell.hasPenBox)
+    ? 'the box of each link ∼'
+    : 'the blank of each link';
   // Every question allows for a link without a witness, so the task does not give one away.
   return (
     `In ${place}, name a witness: ${meaning}. ` +
@@ -51,7 +53,7 @@ function witnessMeaning({ problem }: Model): string {
   const view = 'the same view (input and received messages)';
   const role = problem?.uniform
     ? 'is correct in at least one execution, decides in both'
-    : 'is correct in both executions';
+    : 'is correct in both executions (it does not fail)';
   const until = problem?.deadline ? ' until it decides' : '';
   return `a process that ${role}, and has ${view} in both${until}`;
 }

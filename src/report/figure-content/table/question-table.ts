@@ -16,19 +16,12 @@ import { chainTable, shownDecisions } from './chain-table.js';
 import { columnsOf, excerptTable } from './excerpt-table.js';
 import { otherExecutions, taskOf } from './instructions.js';
 import type { PlannedRow, TableOptions } from './planned-row.js';
+import { questionArgument } from './question-argument.js';
 import { tableRow } from './table-row.js';
 import { witnessBoxes } from './witness-boxes.js';
 
 /** A longer chain keeps its small cells, because cells for a pen would take several pages. */
 export const MAX_QUESTION_EXECUTIONS = 16;
-
-const LINK_RULE =
-  'Each link ∼ preserves the decision, because its witness cannot distinguish the two executions.';
-
-/** Concludes a chain that stops short of the contradiction. */
-const OUTLOOK =
-  'Beyond this task: if further links lead to an execution in which validity requires another ' +
-  'decision, then no such algorithm exists.';
 
 /**
  * Builds a chain with executions to draw with a pen, or its key. It has the cells of a paper
@@ -37,7 +30,7 @@ const OUTLOOK =
 export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
   const asked = { ...options, solution: false };
   const unmarked = { ...asked, marks: false };
-  const { title, lead } = yield* chainTable(excerpt, asked);
+  const { title, lead: premises } = yield* chainTable(excerpt, asked);
   const decided = shownDecisions(excerpt, asked);
   const steps = yield* chainSteps(excerpt, decided, asked);
   const boxes = yield* witnessBoxes(excerpt, options);
@@ -46,7 +39,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const last = itemAt(row.cells, -1);
   const isCarried = decided.decisions.at(-1)?.reason === 'link' && Boolean(last.outcome?.shown);
   const cells = isCarried ? row.cells.with(-1, withReason(last)) : row.cells;
-  const caption = isCarried ? `${LINK_RULE} ${decided.conclusion ?? OUTLOOK}` : undefined;
+  const { lead, caption } = questionArgument(premises, decided);
 
   const tableWith = (shown: readonly TableCell[]): ChainTable => {
     const rows = boxes.addTo([{ ...row, cells: shown }]);

@@ -118,7 +118,7 @@ test.each([
   '-n 4 -f 2 --strip 3..6 --blank-executions 4 --blank-witnesses --format svg',
 ])('draw %s starts with the task, and explains its diagrams after the legend', async (line) => {
   const words = await wordsOf(line);
-  expect(words).toMatch(/^In (each|the blank).*correct in both executions.*“none”\. Suppose/);
+  expect(words).toMatch(/^In (each|the).*correct in both executions.*“none”\. Suppose/);
   expect(words).toMatch(/ lost .*crash .*(Undrawn messages|Each diagram shows)[^:]*$/);
 });
 
@@ -137,4 +137,9 @@ test.each(['svg', 'text'])('a question in %s defines the title of a blank', asyn
   const lines = ['sameview/chain 1', 'n=3 f=1', ...definitions, ...chain, ''];
   const words = await question(`'${write('own.chain', lines.join('\n'))}' --blank-executions 1`);
   expect(words).toMatch(/Let B = 000\. Let A_?j = B p_?0@1:p_?1\.\.p_?j\. The notation/);
+});
+
+test('a question on a part of a chain says so above its cells', async () => {
+  const words = await wordsOf('-n 4 -f 2 --strip 2..11 --blank-witnesses --format svg');
+  expect(words).toMatch(/part of a longer chain.*decides 0.*Beyond this task.*can look different/);
 });
