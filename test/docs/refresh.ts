@@ -35,7 +35,8 @@ export async function refresh(page: string): Promise<string> {
       symlinkSync(join(ROOT, bundled), join(folder, bundled));
     mkdirSync(join(folder, 'node_modules'));
     symlinkSync(ROOT, join(folder, 'node_modules', 'sameview'));
-    symlinkSync(join(ROOT, 'node_modules', '.bin'), join(folder, 'node_modules', '.bin'));
+    for (const name of ['.bin', 'fast-check'])
+      symlinkSync(join(ROOT, 'node_modules', name), join(folder, 'node_modules', name));
     let fresh = '';
     for (const part of page.split(BLOCKS)) fresh += await refreshed(part, folder);
     return fresh;
