@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { emptyFolder, PROGRAM, ROOT, writerIn } from '../folder.js';
 import { tool } from '../tool.js';
@@ -32,6 +33,23 @@ function run(recipe: string) {
 }
 
 const PROOF = blockAfter('Put your finished proofs');
+
+describe('the job for GitLab', () => {
+  const job = blockAfter('save this as `.gitlab-ci.yml`');
+  const [, command = ''] = /^ +- (node .+)$/m.exec(job) ?? [];
+  const [, report = ''] = /junit: (\S+)/.exec(job) ?? [];
+
+  test.each([
+    ['passes for a finished proof', PROOF, 0],
+    ['fails for an unfinished proof', 'n=4 f=1\nα^0 ~ α_1^0', 1],
+  ])('%s, and writes the report that it uploads', (_, proof, status) => {
+    // The link stands in for the job's clone.
+    symlinkSync(ROOT, join(folder, '.sameview'));
+    write('proofs/one-crash.chain', proof);
+    expect(run(command).status).toBe(status);
+    expect(readFileSync(join(folder, report), 'utf8')).toContain(`failures="${status}"`);
+  });
+});
 
 describe('the command for scenarios', () => {
   const recipe = blockAfter('`scenarios` _replays_');
