@@ -3,7 +3,7 @@ import { EXIT } from '../../commands/framework/host/host.js';
 import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
 import { missingFrom } from '../../explorer/editing/status.js';
-import { packScript } from '../../explorer/editor/packed-text.js';
+import { packText } from '../../explorer/editor/packed-text.js';
 import { hashesOf } from '../../explorer/html.js';
 import type { CheckReport } from '../../report/chain/check-report.js';
 import { errorSentences } from '../../report/chain/error-sentences.js';
@@ -60,7 +60,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
     holdInterrupts: () => nothing,
     pageAssets: async () => {
       const { assets, script } = input;
-      const editor = `${hashesOf(assets.editor)} ${packScript(assets.editor)}`;
+      const editor = `${hashesOf(assets.editor)} ${packText(assets.editor)}`;
       return { ...assets, editor, algorithmWorker: script };
     },
   };

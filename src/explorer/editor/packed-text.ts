@@ -1,5 +1,4 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
-import { toBase85 } from './base85.js';
 
 /** Compresses text into a URL-safe string. */
 export function packText(text: string): string {
@@ -12,14 +11,14 @@ export function packText(text: string): string {
 export function unpackText(packed: string): string | undefined {
   if (packed === '') return undefined;
   try {
-    const letters = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
-    return strFromU8(inflateSync(Uint8Array.from(letters, (it) => it.charCodeAt(0))));
+    return strFromU8(inflateSync(deflatedBytes(packed)));
   } catch {
     return undefined;
   }
 }
 
-/** Compresses a script for an element of a page, which allows more characters than a URL. */
-export function packScript(script: string): string {
-  return toBase85(deflateSync(strToU8(script), { level: 9 }));
+/** Returns the raw DEFLATE data in a result of `packText`. Throws if it is not base 64. */
+export function deflatedBytes(packed: string): Uint8Array<ArrayBuffer> {
+  const letters = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, JSHandle } from 'playwright-core';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import type { ProgramInput, ProgramOutput } from '../../../src/app/playground/program.js';
-import { packScript } from '../../../src/explorer/editor/packed-text.js';
+import { packText } from '../../../src/explorer/editor/packed-text.js';
 import { hashesOf } from '../../../src/explorer/html.js';
 import { commandsOf } from '../../../src/scenario/command-line.js';
 import { differences } from '../../../src/scenario/differences.js';
@@ -69,7 +69,7 @@ function withPlaygroundEditor(output: string): string {
   if (hash === undefined) return output;
   const page = readFileSync(new URL(PAGE), 'utf8');
   const own = /<\/script>\s*<script>(.*?)<\/script>/s.exec(page)![1]!;
-  return output.replace(packed!, () => packScript(own)).replaceAll(hash, hashesOf(own));
+  return output.replace(packed!, () => packText(own)).replaceAll(hash, hashesOf(own));
 }
 
 async function programIn(its: Browser) {

@@ -1,5 +1,5 @@
 import { once } from '../../../support/collections/lazy.js';
-import { fromBase85 } from '../../editor/base85.js';
+import { deflatedBytes } from '../../editor/packed-text.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { h } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
@@ -14,7 +14,7 @@ declare const SameviewEditPage: typeof EditPage;
 
 /** Runs the editor's script, and only once, because it keeps the documents. */
 const load = once(async () => {
-  const bytes = new Blob([fromBase85(embeddedText('editor').split(' ')[1]!)]).stream();
+  const bytes = new Blob([deflatedBytes(embeddedText('editor').split(' ')[1]!)]).stream();
   const script = new Response(bytes.pipeThrough(new DecompressionStream('deflate-raw')));
   document.head.append(h('script', {}, await script.text()));
 });
