@@ -1,5 +1,4 @@
 import { errorSentences } from '../../../report/chain/error-sentences.js';
-import { once } from '../../../support/collections/lazy.js';
 import { capitalize } from '../../../support/text/capitalize.js';
 import { type ChainSource, writtenSource } from '../../editable-text.js';
 import {
@@ -26,15 +25,6 @@ import { documentMenu, missingDocument, SourceEditor } from './source-editor.js'
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
 const DEBOUNCE_MS = 150;
-
-/** Injected by the build. It is compressed with this script, and absent from pages without it. */
-declare const EDITOR_STYLE: string;
-
-const adoptStyle = once(() => {
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(EDITOR_STYLE);
-  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-});
 
 /** The documents outlive a change of size, in case the browser does not store them. */
 let keptDocuments: Documents | undefined;
@@ -71,7 +61,6 @@ export class EditPage implements Mode {
     readonly addressBar: AddressBar,
     readonly page: { readonly ChainPage: typeof ChainPage; readonly BoardView: typeof BoardView },
   ) {
-    adoptStyle();
     this.#original = this.#viewed = sourceOf(subject);
     const { file, text } = this.#original;
     keptDocuments ??= new Documents(formatOf(this.#original), this.#sessionOf(text));
