@@ -4,7 +4,7 @@ import type { CommandReport, Pipeline, PipelineReply } from '../../scenario/pipe
 import { createInterruptHolder, exitWithSignal } from './interrupts.js';
 import { ClosedPipe, Interrupted, type Io, type Output } from './io.js';
 import { run } from './run.js';
-import { scenarioReport } from './scenario-report.js';
+import { scenarioReport } from './scenario/scenario-report.js';
 
 /* The process of a `ScenarioWorker`. It runs each pipeline that it is sent, and replies. */
 

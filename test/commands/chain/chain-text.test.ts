@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { DiskFiles } from '../../../src/app/cli/disk-files.js';
+import { DiskFiles } from '../../../src/app/cli/files/disk-files.js';
 import { chainText } from '../../../src/commands/chain/chain-text.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { sameview } from '../../app/cli/sameview.js';

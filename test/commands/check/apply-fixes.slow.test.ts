@@ -11,7 +11,7 @@ import {
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DiskFiles } from '../../../src/app/cli/disk-files.js';
+import { DiskFiles } from '../../../src/app/cli/files/disk-files.js';
 import { nodeHost } from '../../../src/app/cli/node-host.js';
 import { capture } from '../../../src/app/program/capture.js';
 import { MemoryFiles } from '../../../src/commands/framework/host/memory-files.js';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, symlinkSync, writeFileSync } from
 import { basename, dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { DiskFiles } from '../../../src/app/cli/disk-files.js';
+import { DiskFiles } from '../../../src/app/cli/files/disk-files.js';
 import { walkFolder } from '../../../src/commands/framework/input/walk.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';

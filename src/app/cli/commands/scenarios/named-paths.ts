@@ -4,7 +4,7 @@ import type { Context } from '../../../../commands/framework/host/context.js';
 import { commandsOf } from '../../../../scenario/command-line.js';
 import { realPathOf } from '../../../../scenario/permissions.js';
 import { parseCommandLine } from '../../../program/parse-command-line.js';
-import { statusOf } from '../../file-version.js';
+import { statusOf } from '../../watch/file-version.js';
 import type { ReadFile } from './read.js';
 
 /** A file or folder that a scenario's command names. Both paths are absolute. */

@@ -18,9 +18,9 @@ import { ScenarioWorker } from '../../../../scenario/worker.js';
 import { count } from '../../../../support/text/count.js';
 import { visible } from '../../../../support/text/escape.js';
 import { shellOf, shellWord } from '../../../../support/text/shell.js';
-import { DiskFiles } from '../../disk-files.js';
+import { DiskFiles } from '../../files/disk-files.js';
 import type { Io } from '../../io.js';
-import { isRunByScenario, nestedScenarioError } from '../../scenario-guard.js';
+import { isRunByScenario, nestedScenarioError } from '../../scenario/scenario-guard.js';
 import { MANIFEST } from './files.js';
 import { saveScenario } from './save.js';
 

@@ -1,6 +1,6 @@
 import { formatScenario } from '../../../../scenario/record.js';
 import type { Scenario } from '../../../../scenario/scenario.js';
-import { DiskFiles } from '../../disk-files.js';
+import { DiskFiles } from '../../files/disk-files.js';
 import type { Io } from '../../io.js';
 
 /** Writes a scenario as JSON, and replaces any file at that path. */

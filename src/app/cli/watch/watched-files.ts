@@ -1,8 +1,12 @@
 import { resolve } from 'node:path';
-import { usageError } from '../../commands/framework/command-error.js';
-import type { WatchedFiles } from '../../commands/framework/host/context.js';
-import { commandOf, isExternal, isFile } from '../../topics/algorithms/isolation/load/modules.js';
-import { sourceOf } from '../../topics/algorithms/isolation/load/reference.js';
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { WatchedFiles } from '../../../commands/framework/host/context.js';
+import {
+  commandOf,
+  isExternal,
+  isFile,
+} from '../../../topics/algorithms/isolation/load/modules.js';
+import { sourceOf } from '../../../topics/algorithms/isolation/load/reference.js';
 import { statusOf } from './file-version.js';
 
 /**

@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import type { Output } from '../io.js';
 import { statusOf } from './file-version.js';
-import type { Output } from './io.js';
 
 /** Recognises the files that receive this process's output, through `> log` or `| tee log`. */
 export class LogFiles {

@@ -1,11 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { sharedFolder } from '../../folder.js';
-import { tool } from '../../tool.js';
-import { WAIT } from '../../wait.js';
-import { Running } from './running.js';
-import { sameview } from './sameview.js';
+import { sharedFolder } from '../../../folder.js';
+import { tool } from '../../../tool.js';
+import { WAIT } from '../../../wait.js';
+import { Running } from '../running.js';
+import { sameview } from '../sameview.js';
 
 const folder = sharedFolder();
 afterEach(() => void vi.unstubAllEnvs());

@@ -4,7 +4,7 @@ import {
   reasonOf,
   unreadable,
   unwritable,
-} from '../../commands/framework/host/files.js';
+} from '../../../commands/framework/host/files.js';
 import { FileLock } from './file-lock.js';
 
 /** Moves a complete temporary file to its place. */

@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { posix, win32 } from 'node:path';
-import { usageError } from '../../commands/framework/command-error.js';
-import type { Io } from './io.js';
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Io } from '../io.js';
 
 const COMMANDS = [
   'chromium',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { commandFiles } from '../../../src/app/cli/watched-files.js';
-import { emptyFolder, writerIn } from '../../folder.js';
+import { commandFiles } from '../../../../src/app/cli/watch/watched-files.js';
+import { emptyFolder, writerIn } from '../../../folder.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);

@@ -1,10 +1,10 @@
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { WatchedFiles } from '../../commands/framework/host/context.js';
-import type { CommandHost } from '../../commands/framework/host/host.js';
-import { visible } from '../../support/text/escape.js';
-import { respond } from '../program/respond.js';
-import type { Io } from './io.js';
+import type { WatchedFiles } from '../../../commands/framework/host/context.js';
+import type { CommandHost } from '../../../commands/framework/host/host.js';
+import { visible } from '../../../support/text/escape.js';
+import { respond } from '../../program/respond.js';
+import type { Io } from '../io.js';
 import { LogFiles } from './log-files.js';
 import { observedFiles } from './observed-files.js';
 import { RunInputs } from './run-inputs.js';

@@ -3,11 +3,11 @@ import { mkdtemp, readlink, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve as resolvePath } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { CommandError, usageError } from '../../commands/framework/command-error.js';
-import { reasonOf, unwritable } from '../../commands/framework/host/files.js';
-import { visible } from '../../support/text/escape.js';
+import { CommandError, usageError } from '../../../commands/framework/command-error.js';
+import { reasonOf, unwritable } from '../../../commands/framework/host/files.js';
+import { visible } from '../../../support/text/escape.js';
+import type { ProcessState } from '../io.js';
 import { findBrowsers } from './find-browser.js';
-import type { ProcessState } from './io.js';
 
 /** Without these, Chromium asks the network for updates and the like. */
 const ARGUMENTS = [

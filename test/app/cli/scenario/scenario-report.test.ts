@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { shellHost } from '../../../src/app/cli/node-host.js';
-import { scenarioReport } from '../../../src/app/cli/scenario-report.js';
-import { respond } from '../../../src/app/program/respond.js';
-import type { Facts } from '../../../src/report/answer.js';
-import { differenceLines } from '../../../src/scenario/difference-text.js';
-import { differences } from '../../../src/scenario/differences.js';
-import type { CommandReport } from '../../../src/scenario/pipeline.js';
-import { sharedFolder, writerIn } from '../../folder.js';
-import { testIo } from '../../io.js';
-import { slowTest } from '../../law.js';
+import { shellHost } from '../../../../src/app/cli/node-host.js';
+import { scenarioReport } from '../../../../src/app/cli/scenario/scenario-report.js';
+import { respond } from '../../../../src/app/program/respond.js';
+import type { Facts } from '../../../../src/report/answer.js';
+import { differenceLines } from '../../../../src/scenario/difference-text.js';
+import { differences } from '../../../../src/scenario/differences.js';
+import type { CommandReport } from '../../../../src/scenario/pipeline.js';
+import { sharedFolder, writerIn } from '../../../folder.js';
+import { testIo } from '../../../io.js';
+import { slowTest } from '../../../law.js';
 
 const folder = sharedFolder();
 const file = writerIn(folder);

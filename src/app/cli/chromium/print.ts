@@ -1,7 +1,7 @@
-import { usageError } from '../../commands/framework/command-error.js';
-import type { Printable } from '../../commands/framework/host/host.js';
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Printable } from '../../../commands/framework/host/host.js';
+import type { ProcessState } from '../io.js';
 import { ChromiumPage } from './chromium.js';
-import type { ProcessState } from './io.js';
 
 /** PNG pixels per CSS pixel, in each direction. */
 const RESOLUTION = 2;

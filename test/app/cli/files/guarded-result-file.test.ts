@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { DiskFiles } from '../../../src/app/cli/disk-files.js';
-import { FileLock } from '../../../src/app/cli/file-lock.js';
-import { emptyFolder } from '../../folder.js';
-import { slowTest } from '../../law.js';
+import { DiskFiles } from '../../../../src/app/cli/files/disk-files.js';
+import { FileLock } from '../../../../src/app/cli/files/file-lock.js';
+import { emptyFolder } from '../../../folder.js';
+import { slowTest } from '../../../law.js';
 
 const folder = emptyFolder();
 

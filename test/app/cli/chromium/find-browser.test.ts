@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { browserCandidates } from '../../../src/app/cli/find-browser.js';
+import { browserCandidates } from '../../../../src/app/cli/chromium/find-browser.js';
 
 test('on Windows, Chrome and Edge are found where their installers put them', () => {
   const env = {

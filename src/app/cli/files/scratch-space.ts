@@ -1,8 +1,8 @@
 import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
-import type { ScratchSpace } from '../../commands/framework/host/context.js';
-import { reasonOf, unwritable } from '../../commands/framework/host/files.js';
+import type { ScratchSpace } from '../../../commands/framework/host/context.js';
+import { reasonOf, unwritable } from '../../../commands/framework/host/files.js';
 
 export const scratchSpace: ScratchSpace = {
   cores: availableParallelism(),

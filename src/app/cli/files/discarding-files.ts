@@ -1,4 +1,4 @@
-import type { FolderEntry, ResultFile, Sink } from '../../commands/framework/host/files.js';
+import type { FolderEntry, ResultFile, Sink } from '../../../commands/framework/host/files.js';
 import { DiskFiles } from './disk-files.js';
 
 const discard = async (): Promise<undefined> => undefined;

@@ -2,14 +2,14 @@ import { mkdtempSync, readdirSync, renameSync, rmSync, utimesSync, writeFileSync
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DiskFiles } from '../../../src/app/cli/disk-files.js';
-import { LogFiles } from '../../../src/app/cli/log-files.js';
-import { observedFiles } from '../../../src/app/cli/observed-files.js';
-import { RunInputs } from '../../../src/app/cli/run-inputs.js';
-import { exists, type Files } from '../../../src/commands/framework/host/files.js';
-import { emptyFolder, writerIn } from '../../folder.js';
-import { testIo } from '../../io.js';
-import { draws } from '../../law.js';
+import { DiskFiles } from '../../../../src/app/cli/files/disk-files.js';
+import { LogFiles } from '../../../../src/app/cli/watch/log-files.js';
+import { observedFiles } from '../../../../src/app/cli/watch/observed-files.js';
+import { RunInputs } from '../../../../src/app/cli/watch/run-inputs.js';
+import { exists, type Files } from '../../../../src/commands/framework/host/files.js';
+import { emptyFolder, writerIn } from '../../../folder.js';
+import { testIo } from '../../../io.js';
+import { draws } from '../../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);

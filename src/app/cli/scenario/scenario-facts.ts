@@ -1,8 +1,8 @@
-import type { Sources } from '../../commands/framework/input/sources.js';
-import type { Facts, Finding } from '../../report/answer.js';
-import { errorPlace, type ReadLines } from '../../report/chain/error-place.js';
-import { PLAIN } from '../../report/style.js';
-import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Sources } from '../../../commands/framework/input/sources.js';
+import type { Facts, Finding } from '../../../report/answer.js';
+import { errorPlace, type ReadLines } from '../../../report/chain/error-place.js';
+import { PLAIN } from '../../../report/style.js';
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
 
 /**
  * The facts that a scenario records. They have `errors` in place of `diagnostics`, whose lines

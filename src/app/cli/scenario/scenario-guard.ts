@@ -1,8 +1,8 @@
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { CommandError } from '../../commands/framework/command-error.js';
-import { isWithin, permissionsIn, realPathOf } from '../../scenario/permissions.js';
-import type { Io } from './io.js';
+import { CommandError } from '../../../commands/framework/command-error.js';
+import { isWithin, permissionsIn, realPathOf } from '../../../scenario/permissions.js';
+import type { Io } from '../io.js';
 
 const TRUST_HINT = 'add --trust if you trust the author of the scenario';
 

@@ -1,9 +1,9 @@
-import type { Model } from '../../kernel/model/model.js';
-import type { Answer, Facts } from '../../report/answer.js';
-import type { CommandReport } from '../../scenario/pipeline.js';
-import { couldNotRun } from '../../support/input/code-kinds.js';
-import { jsonDocument } from '../../support/text/json.js';
-import type { Responded } from '../program/respond.js';
+import type { Model } from '../../../kernel/model/model.js';
+import type { Answer, Facts } from '../../../report/answer.js';
+import type { CommandReport } from '../../../scenario/pipeline.js';
+import { couldNotRun } from '../../../support/input/code-kinds.js';
+import { jsonDocument } from '../../../support/text/json.js';
+import type { Responded } from '../../program/respond.js';
 import { recordedFacts } from './scenario-facts.js';
 
 /** What a command tells the scenario that runs it about its answer. */

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { FileAccess } from '../../topics/algorithms/algorithm/limits.js';
-import { isTemporaryName } from './disk-files.js';
+import type { FileAccess } from '../../../topics/algorithms/algorithm/limits.js';
+import { isTemporaryName } from '../files/disk-files.js';
 import { FileVersion } from './file-version.js';
 
 /** Linux's virtual files change all the time. */

@@ -15,7 +15,7 @@ import {
   stat,
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { CommandError } from '../../commands/framework/command-error.js';
+import { CommandError } from '../../../commands/framework/command-error.js';
 import {
   type Access,
   type Files,
@@ -24,12 +24,12 @@ import {
   reasonOf,
   type Sink,
   unwritable,
-} from '../../commands/framework/host/files.js';
-import { realPathOf } from '../../scenario/permissions.js';
+} from '../../../commands/framework/host/files.js';
+import { realPathOf } from '../../../scenario/permissions.js';
+import type { Io, ProcessState } from '../io.js';
+import { freeBytesAt } from '../redirection.js';
+import { assertMayRun, assertMayWrite } from '../scenario/scenario-guard.js';
 import { GuardedResultFile, type Publish } from './guarded-result-file.js';
-import type { Io, ProcessState } from './io.js';
-import { freeBytesAt } from './redirection.js';
-import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
 /** Chunk size for reading, in bytes. */
 const CHUNK_SIZE = 1 << 18;
