@@ -3,7 +3,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { formatNumbered } from '../../model/notation/notation.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
-import { plainNotation } from '../../proof/read/markup.js';
+import { plainNotation } from '../../proof/read/markup/markup.js';
 import { type Chain, stepsFrom } from '../../similarity/chain/chain.js';
 import { length, reverse } from '../../similarity/chain/derivation.js';
 import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';

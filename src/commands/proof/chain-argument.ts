@@ -1,6 +1,6 @@
 import { isExecution } from '../../model/notation/parse.js';
 import { slideNotationHint } from '../../proof/advice/slide-notation.js';
-import { plainNotation } from '../../proof/read/markup.js';
+import { plainNotation } from '../../proof/read/markup/markup.js';
 import { termsOf } from '../../proof/read/terms.js';
 import { bytesOf } from '../../support/input/bytes.js';
 import { openInput } from '../../support/input/input.js';

@@ -1,4 +1,4 @@
-import { plainNotation } from '../../proof/read/markup.js';
+import { plainNotation } from '../../proof/read/markup/markup.js';
 import { readableText } from '../../support/input/bytes.js';
 import { declaresProof } from '../../support/input/format.js';
 import type { Chunks, Input } from '../../support/input/input.js';

@@ -8,7 +8,7 @@ import type { ModelLine } from '../../support/input/header.js';
 import { type TextLine, typedSpan } from '../../support/input/lines.js';
 import { TextReader } from '../../support/input/text-reader.js';
 import type { CheckedSource } from '../check/checked-chain.js';
-import { plainLine } from '../read/markup.js';
+import { plainLine } from '../read/markup/markup.js';
 import { type LineTerm, termsOf } from '../read/terms.js';
 import { type ChainBody, ChainGrammar } from '../read/text.js';
 import { suppliedModel } from '../requirements/requirements.js';

@@ -19,8 +19,8 @@ import {
 } from '../../support/input/diagnostic.js';
 import { type TextLine, textLine, typedPosition } from '../../support/input/lines.js';
 import { Reading } from '../../support/input/reading.js';
-import { plainLine } from './markup.js';
-import { unexpected, unexpectedInPattern } from './syntax-hint.js';
+import { unexpected, unexpectedInPattern } from './hints/syntax-hint.js';
+import { plainLine } from './markup/markup.js';
 
 /* Reads one execution outside a chain, in any spelling that a chain may have. */
 

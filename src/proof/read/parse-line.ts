@@ -9,17 +9,17 @@ import { ELLIPSIS } from '../../model/notation/signs.js';
 import { invalid, toInvalid } from '../../support/input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
 import { quote } from '../../support/text/json.js';
-import { editFor } from './correction.js';
-import { indexLimitIn } from './index-limits.js';
-import { leftoverIn } from './leftovers.js';
-import type { Unreadable } from './step.js';
+import { editFor } from './hints/correction.js';
+import { indexLimitIn } from './hints/index-limits.js';
+import { leftoverIn } from './hints/leftovers.js';
 import {
   exampleFor,
   notALink,
   type SyntaxAdvice,
   unexpected,
   unexpectedInPattern,
-} from './syntax-hint.js';
+} from './hints/syntax-hint.js';
+import type { Unreadable } from './step.js';
 import { type LineTerm, type ParsedTerm, termsOf } from './terms.js';
 
 /** What the lines above say about a line. */

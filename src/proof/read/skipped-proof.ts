@@ -8,7 +8,7 @@ import { normalizeModelLine, readModelLine } from '../../support/input/header.js
 import { textLine } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
 import { WINDOW_LINE } from '../../support/input/recognize.js';
-import { plainNotation } from './markup.js';
+import { plainNotation } from './markup/markup.js';
 import { modelGrammar } from './model-line.js';
 import { ONLY_ELLIPSIS } from './parse-line.js';
 import { type LineTerm, termsOf } from './terms.js';

@@ -16,8 +16,9 @@ import { type TextLine, typedPosition, typedSpan } from '../../support/input/lin
 import type { Reading } from '../../support/input/reading.js';
 import type { FastPath, LineJoiner, TextGrammar } from '../../support/input/text-reader.js';
 import { grouped } from '../../support/text/count.js';
-import { plainLine, plainNotation, unreadMarkupIn } from './markup.js';
-import { MAX_MARKUP_LENGTH } from './markup-sections.js';
+import { plainLine, plainNotation, unreadMarkupIn } from './markup/markup.js';
+import { MAX_MARKUP_LENGTH } from './markup/markup-sections.js';
+import { WrappedLines } from './markup/wrapped-lines.js';
 import {
   chainModel,
   completeModel,
@@ -31,7 +32,6 @@ import { parseLine } from './parse-line.js';
 import type { ChainHeader, Unreadable } from './step.js';
 import type { ParsedTerm } from './terms.js';
 import { termsOf } from './terms.js';
-import { WrappedLines } from './wrapped-lines.js';
 
 const NO_MODEL = 'the chain has no model';
 

@@ -12,7 +12,7 @@ import type { Reading } from '../../support/input/reading.js';
 import { list } from '../../support/text/list.js';
 import { runToEnd, type Work } from '../../support/work.js';
 import { LabelReader } from '../read/labels.js';
-import { titleOf } from '../read/markup.js';
+import { titleOf } from '../read/markup/markup.js';
 import type { ReadStep } from '../read/step.js';
 import { StepBuilder } from '../read/step-builder.js';
 import { locateIn } from '../read/step-text.js';

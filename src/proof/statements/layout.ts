@@ -1,6 +1,6 @@
 import type { ClauseCondition } from '../../model/notation/clause.js';
 import { typedSpan } from '../../support/input/lines.js';
-import { titleOf } from '../read/markup.js';
+import { titleOf } from '../read/markup/markup.js';
 import type { ParsedTerm } from '../read/terms.js';
 import type { ChainStatement } from './statement.js';
 import { conditionsIn } from './statement.js';

@@ -6,7 +6,7 @@ import type { ExecutionPattern } from '../../model/notation/pattern.js';
 import { type Invalid, invalid } from '../../support/input/diagnostic.js';
 import { typedPosition, typedSpan } from '../../support/input/lines.js';
 import type { ReadingGuess } from '../../support/input/reading.js';
-import { titleOf } from '../read/markup.js';
+import { titleOf } from '../read/markup/markup.js';
 import type { ParsedTerm } from '../read/terms.js';
 
 /* What a statement consists of, and which lines and conditions belong to it. */

@@ -5,9 +5,9 @@ import { compareOmissions, formatCrash, formatOmission } from '../../model/notat
 import { modelText } from '../../model/variant.js';
 import { withTextbookName } from '../../similarity/chain/generated-comment.js';
 import { type ChainHeading, heading } from '../../similarity/chain/heading.js';
+import { versionOf } from '../read/json/schema.js';
 import { OUTLINE_INDENT } from '../read/labels.js';
 import { literal } from '../read/literals.js';
-import { versionOf } from '../read/schema.js';
 import { ByteWriter, type Written } from './byte-writer.js';
 
 /** The column where comments begin, unless the execution is longer. */

@@ -1,6 +1,7 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { normalizeModel } from '../../model/variant.js';
+import { versionOf } from '../read/json/schema.js';
 import {
   CRASHES,
   INPUTS,
@@ -11,7 +12,6 @@ import {
   ROUND,
   WITNESS,
 } from '../read/literals.js';
-import { versionOf } from '../read/schema.js';
 import { ByteWriter, type Written } from './byte-writer.js';
 import { CoqWriter } from './coq.js';
 import { TextWriter } from './text-writer.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plainNotation } from '../../../src/proof/read/markup.js';
+import { plainNotation } from '../../../src/proof/read/markup/markup.js';
 
 test.each([
   '~P_1 000 P_0@1-P_2',

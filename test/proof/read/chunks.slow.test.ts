@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { JsonReader } from '../../../src/proof/read/json.js';
+import { JsonReader } from '../../../src/proof/read/json/json.js';
 import { draws, law } from '../../law.js';
 import { CASES } from '../../rejects/cases.js';
 import { anyCase, chainBytes, damaged, read, readStrictly } from './reading.js';

@@ -3,7 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { modelFault } from '../../../src/kernel/model/model.js';
-import { chainSchema, executionSchema, headerSchema } from '../../../src/proof/read/schema.js';
+import { chainSchema, executionSchema, headerSchema } from '../../../src/proof/read/json/schema.js';
 import type { ReadResult } from '../../../src/proof/read/step.js';
 import { CODES } from '../../../src/support/input/codes.js';
 import { randomWalks, smallModel } from '../../arbitraries.js';

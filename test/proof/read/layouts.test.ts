@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judgeChain } from '../../../src/proof/check/library.js';
-import { MAX_MARKUP_LENGTH } from '../../../src/proof/read/markup-sections.js';
+import { MAX_MARKUP_LENGTH } from '../../../src/proof/read/markup/markup-sections.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { draws, law, sampled, slowTest } from '../../law.js';
 import { LAYOUTS, linksOf } from './layouts.js';

@@ -6,7 +6,7 @@ import { SPELLINGS } from '../../../src/model/notation/signs.js';
 import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { readChain } from '../../../src/proof/check/library.js';
-import { plainNotation } from '../../../src/proof/read/markup.js';
+import { plainNotation } from '../../../src/proof/read/markup/markup.js';
 import { draws, law, premise } from '../../law.js';
 
 const MODEL = { n: 4, f: 1, rounds: 1 };

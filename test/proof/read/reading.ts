@@ -5,7 +5,7 @@ import { Checker } from '../../../src/kernel/chain/checker.js';
 import type { Crash, Execution, Omission } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { readChain } from '../../../src/proof/check/library.js';
-import { executionSchema } from '../../../src/proof/read/schema.js';
+import { executionSchema } from '../../../src/proof/read/json/schema.js';
 import type { ReadResult } from '../../../src/proof/read/step.js';
 import { type ChainFormat, chainWriter } from '../../../src/proof/write/write.js';
 import { unicodeText } from '../../any-text.js';

@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { normalizeModel } from '../../../src/model/variant.js';
-import { chainSchema, executionSchema, headerSchema } from '../../../src/proof/read/schema.js';
+import { chainSchema, executionSchema, headerSchema } from '../../../src/proof/read/json/schema.js';
 import { anyVariant, randomWalks } from '../../arbitraries.js';
 import { draws, law, slowLaw } from '../../law.js';
 import type { Step } from '../../oracle/judge.js';

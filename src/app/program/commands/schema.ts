@@ -4,7 +4,7 @@ import { type HelpExample, withExamples } from '../../../commands/framework/decl
 import { NO_RESULT } from '../../../commands/framework/declare/result.js';
 import { shardSchema } from '../../../proof/check/shard/schema.js';
 import { proofSchema } from '../../../proof/lemmas/format/schema.js';
-import { chainSchema } from '../../../proof/read/schema.js';
+import { chainSchema } from '../../../proof/read/json/schema.js';
 import { scenarioSchema } from '../../../scenario/scenario.js';
 import { jsonDocument } from '../../../support/text/json.js';
 import {

@@ -1,6 +1,6 @@
 import type { Definitions } from '../../../model/notation/definitions.js';
 import { parseLeniently } from '../../../proof/read/execution.js';
-import { plainNotation } from '../../../proof/read/markup.js';
+import { plainNotation } from '../../../proof/read/markup/markup.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';

@@ -3,7 +3,7 @@ import type { Accepted } from '../../../kernel/chain/verdict.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { LINE_FEED } from '../../../support/input/lines.js';
 import type { LinkSyntax } from '../../read/chain-reader.js';
-import { ExecutionScanner } from '../../read/json-scanner.js';
+import { ExecutionScanner } from '../../read/json/json-scanner.js';
 import { TextScanner } from '../../read/text-scanner.js';
 
 /** A task that checks the links in a block of a file. The block may begin and end mid-line. */

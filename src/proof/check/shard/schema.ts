@@ -1,4 +1,4 @@
-import { headerSchema, modelSchema } from '../../read/schema.js';
+import { headerSchema, modelSchema } from '../../read/json/schema.js';
 
 const count = { type: 'string', pattern: '^(0|[1-9][0-9]{0,9999})$' } as const;
 

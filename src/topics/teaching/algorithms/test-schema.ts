@@ -1,7 +1,7 @@
 import { FORGES } from '../../../model/failures/adversary.js';
 import { ALGORITHM_FAILURES } from '../../../model/failures/failure-kinds.js';
 import { PROBLEM_NAMES } from '../../../model/problem/question.js';
-import { problemProperties } from '../../../proof/read/schema.js';
+import { problemProperties } from '../../../proof/read/json/schema.js';
 import type { Acceptable } from '../grading/assignment.js';
 
 const ACCEPTABLE: Readonly<Record<Acceptable, true>> = {

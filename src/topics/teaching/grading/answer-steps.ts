@@ -6,7 +6,7 @@ import type { ChainSink } from '../../../proof/check/chain-sink.js';
 import { readChain } from '../../../proof/check/library.js';
 import { codeIn } from '../../../proof/fix/draft.js';
 import { lookAhead } from '../../../proof/read/look-ahead.js';
-import { plainNotation } from '../../../proof/read/markup.js';
+import { plainNotation } from '../../../proof/read/markup/markup.js';
 import { readSteps } from '../../../proof/read/read.js';
 import type { StepConsumer } from '../../../proof/read/step.js';
 import { claimOf } from '../../../proof/requirements/requirements.js';

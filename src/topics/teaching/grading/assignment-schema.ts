@@ -1,4 +1,4 @@
-import { modelSchema } from '../../../proof/read/schema.js';
+import { modelSchema } from '../../../proof/read/json/schema.js';
 import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from './assignment.js';
 

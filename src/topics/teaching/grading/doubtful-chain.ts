@@ -3,7 +3,7 @@ import { parseTyped } from '../../../model/notation/parse.js';
 import { ELLIPSIS } from '../../../model/notation/signs.js';
 import { mayLackLink, type RejectedChain } from '../../../proof/check/checked-chain.js';
 import { codeOf, type FaultyChain, positionOf } from '../../../proof/faults/faults.js';
-import { plainNotation } from '../../../proof/read/markup.js';
+import { plainNotation } from '../../../proof/read/markup/markup.js';
 import { ONLY_ELLIPSIS } from '../../../proof/read/parse-line.js';
 import { termsOf } from '../../../proof/read/terms.js';
 import type { ReadingGuess } from '../../../support/input/reading.js';

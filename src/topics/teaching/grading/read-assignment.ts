@@ -11,7 +11,7 @@ import { chainProblem, type ProblemChoice } from '../../../model/problem/problem
 import { type ProblemName, statedProblem } from '../../../model/problem/question.js';
 import { parseSizeRange, sizeRangeFault, sizesIn } from '../../../model/size-range.js';
 import { readExecution } from '../../../proof/read/execution.js';
-import { exampleFor } from '../../../proof/read/syntax-hint.js';
+import { exampleFor } from '../../../proof/read/hints/syntax-hint.js';
 import { type ChainRequirements, claimOf } from '../../../proof/requirements/requirements.js';
 import { notProvable } from '../../../similarity/generate/provable.js';
 import {

@@ -1,6 +1,6 @@
 import { NAME_LETTER } from '../../../model/notation/letters.js';
 import { isExecution } from '../../../model/notation/parse.js';
-import { plainNotation, wrapSeparator } from '../../../proof/read/markup.js';
+import { plainNotation, wrapSeparator } from '../../../proof/read/markup/markup.js';
 import { type LineTerm, termsOf } from '../../../proof/read/terms.js';
 import { normalizeLine } from '../../../support/text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';

@@ -1,5 +1,9 @@
 import { ALGORITHM_FAILURES } from '../../../../model/failures/failure-kinds.js';
-import { headerSchema, modelSchema, problemProperties } from '../../../../proof/read/schema.js';
+import {
+  headerSchema,
+  modelSchema,
+  problemProperties,
+} from '../../../../proof/read/json/schema.js';
 import { INTEGRITY, VALIDITIES } from '../../algorithm/property.js';
 
 /** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */

@@ -1,5 +1,5 @@
-import { INDEX_TERM } from '../../model/notation/index-expression.js';
-import type { LineTerm } from './terms.js';
+import { INDEX_TERM } from '../../../model/notation/index-expression.js';
+import type { LineTerm } from '../terms.js';
 
 /** Each pattern matches just beyond what the parser reads as an index. */
 const LIMITS: readonly (readonly [pattern: RegExp, message: string])[] = [

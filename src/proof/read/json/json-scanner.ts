@@ -1,4 +1,4 @@
-import type { Crash, Execution, Value } from '../../kernel/model/execution.js';
+import type { Crash, Execution, Value } from '../../../kernel/model/execution.js';
 import {
   CRASHES,
   INPUTS,
@@ -9,7 +9,7 @@ import {
   ROUND,
   viewOf,
   WITNESS,
-} from './literals.js';
+} from '../literals.js';
 
 const NONE: Uint8Array = new Uint8Array(0);
 const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE_ARRAY, CLOSE_OBJECT] = [

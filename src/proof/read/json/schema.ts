@@ -1,7 +1,7 @@
-import { type Model, VALIDITIES } from '../../kernel/model/model.js';
-import { FAILURES } from '../../model/failures/failure-kinds.js';
-import { OMISSION_KINDS } from '../../model/failures/omissions.js';
-import { isBinaryCrashModel, normalizeModel } from '../../model/variant.js';
+import { type Model, VALIDITIES } from '../../../kernel/model/model.js';
+import { FAILURES } from '../../../model/failures/failure-kinds.js';
+import { OMISSION_KINDS } from '../../../model/failures/omissions.js';
+import { isBinaryCrashModel, normalizeModel } from '../../../model/variant.js';
 
 /**
  * The JSON Schemas (2020-12) for the chain formats. Numbers are left to model validation, which

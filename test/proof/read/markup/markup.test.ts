@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { judgeChain } from '../../../src/proof/check/library.js';
-import { bytesOf } from '../../../src/support/input/bytes.js';
-import { sameview } from '../../app/cli/sameview.js';
-import { draws, law, slowTest } from '../../law.js';
-import { knownSpelling, spelled } from '../../spellings.js';
+import { judgeChain } from '../../../../src/proof/check/library.js';
+import { bytesOf } from '../../../../src/support/input/bytes.js';
+import { sameview } from '../../../app/cli/sameview.js';
+import { draws, law, slowTest } from '../../../law.js';
+import { knownSpelling, spelled } from '../../../spellings.js';
 
 const HEADER = 'sameview/chain 1\nn=4 f=2 rounds=1\n\n';
 const LINKS = ['1000 p0@1', '~p2 1000 p0@1:p1', '~p1 1000 p0@1:p1,p2 p3@1-', '~p1 1000 p0@1-p3'];

@@ -1,6 +1,6 @@
-import type { FixEdit } from '../../support/input/diagnostic.js';
-import type { TextSpan } from '../../support/input/edited-text.js';
-import { type TextLine, typedSpan } from '../../support/input/lines.js';
+import type { FixEdit } from '../../../support/input/diagnostic.js';
+import type { TextSpan } from '../../../support/input/edited-text.js';
+import { type TextLine, typedSpan } from '../../../support/input/lines.js';
 
 /** The text that a hint says to write, and the part of a line that it replaces. */
 export interface Correction extends TextSpan {

@@ -1,7 +1,7 @@
-import { INDEX_TERM } from '../../model/notation/index-expression.js';
-import { NAME_LETTER, plainLetter } from '../../model/notation/letters.js';
-import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
-import { clauseSign, type Sign, SPELLINGS, spellingsOf } from '../../model/notation/signs.js';
+import { INDEX_TERM } from '../../../model/notation/index-expression.js';
+import { NAME_LETTER, plainLetter } from '../../../model/notation/letters.js';
+import { SCRIPT_LETTERS } from '../../../model/notation/math-alphabets.js';
+import { clauseSign, type Sign, SPELLINGS, spellingsOf } from '../../../model/notation/signs.js';
 
 /* The rules that rewrite LaTeX, Typst, Markdown and the layout of a paper as plain notation. */
 

@@ -1,28 +1,28 @@
-import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import type { Model, Path } from '../../kernel/model/model.js';
-import { withFailures } from '../../model/failures/omissions.js';
-import { Definitions } from '../../model/notation/definitions.js';
-import { modelDiagnostic } from '../../model/notation/explain-execution.js';
-import { isSpace } from '../../support/input/bytes.js';
+import type { Crash, Execution, Omission } from '../../../kernel/model/execution.js';
+import type { Model, Path } from '../../../kernel/model/model.js';
+import { withFailures } from '../../../model/failures/omissions.js';
+import { Definitions } from '../../../model/notation/definitions.js';
+import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
+import { isSpace } from '../../../support/input/bytes.js';
 import {
   type Diagnostic,
   type Invalid,
   invalid,
   type Position,
   toInvalid,
-} from '../../support/input/diagnostic.js';
-import { formatValidator } from '../../support/input/document.js';
-import { decode } from '../../support/input/encoding.js';
-import { LINE_FEED, LineSplitter, tooLong } from '../../support/input/lines.js';
-import { type Located, locateJson, parseLocated } from '../../support/input/located.js';
-import { parseQuickly } from '../../support/input/quick-json.js';
-import { validator } from '../../support/input/validate.js';
-import type { ChainReader, LinkSyntax } from './chain-reader.js';
+} from '../../../support/input/diagnostic.js';
+import { formatValidator } from '../../../support/input/document.js';
+import { decode } from '../../../support/input/encoding.js';
+import { LINE_FEED, LineSplitter, tooLong } from '../../../support/input/lines.js';
+import { type Located, locateJson, parseLocated } from '../../../support/input/located.js';
+import { parseQuickly } from '../../../support/input/quick-json.js';
+import { validator } from '../../../support/input/validate.js';
+import type { ChainReader, LinkSyntax } from '../chain-reader.js';
+import { type SuppliedModel, withDefaultProblem } from '../model-line.js';
+import { type ChainHeader, pass, type ReadResult, type StepConsumer } from '../step.js';
 import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-splitter.js';
 import { ExecutionScanner } from './json-scanner.js';
-import { type SuppliedModel, withDefaultProblem } from './model-line.js';
 import { executionSchema, headerSchemas } from './schema.js';
-import { type ChainHeader, pass, type ReadResult, type StepConsumer } from './step.js';
 
 const headerValidators = headerSchemas.map((schema) => formatValidator('chain', schema));
 const executionFault = validator(executionSchema, 'run "sameview schema chain" to see the schema');

@@ -1,26 +1,26 @@
-import type { Model } from '../../kernel/model/model.js';
-import { FAILURE_SIGN as SIGN } from '../../model/failures/omissions.js';
-import type { Definitions } from '../../model/notation/definitions.js';
-import { FROM_ONE, type NotationFault } from '../../model/notation/notation.js';
-import { isExecution, parseTyped } from '../../model/notation/parse.js';
-import type { PatternFault } from '../../model/notation/parse-pattern.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { FAILURE_SIGN as SIGN } from '../../../model/failures/omissions.js';
+import type { Definitions } from '../../../model/notation/definitions.js';
+import { FROM_ONE, type NotationFault } from '../../../model/notation/notation.js';
+import { isExecution, parseTyped } from '../../../model/notation/parse.js';
+import type { PatternFault } from '../../../model/notation/parse-pattern.js';
 import {
   type ExecutionPattern,
   formatName,
   type NamePattern,
-} from '../../model/notation/pattern.js';
+} from '../../../model/notation/pattern.js';
 import {
   type Diagnostic,
   diagnosticOf,
   type Invalid,
   invalid,
   type Position,
-} from '../../support/input/diagnostic.js';
-import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
-import { quote } from '../../support/text/json.js';
-import { lookalikeIn, withoutLookalikes } from '../../support/text/lookalike.js';
+} from '../../../support/input/diagnostic.js';
+import { type TextLine, typedPosition, typedSpan } from '../../../support/input/lines.js';
+import { quote } from '../../../support/text/json.js';
+import { lookalikeIn, withoutLookalikes } from '../../../support/text/lookalike.js';
+import type { LineTerm } from '../terms.js';
 import type { Correction } from './correction.js';
-import type { LineTerm } from './terms.js';
 
 /*
  * Hints for mistyped lines of a chain. A valid link is `~p1 0000 p0@1-p2,p3`: the witness, the

@@ -1,10 +1,10 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { chainSchema } from '../../../src/proof/read/schema.js';
-import type { Code } from '../../../src/support/input/codes.js';
-import { testMessages } from '../../refusals.js';
-import { CASES } from '../../rejects/cases.js';
-import type { Case } from '../../rejects/table.js';
+import { chainSchema } from '../../../../src/proof/read/json/schema.js';
+import type { Code } from '../../../../src/support/input/codes.js';
+import { testMessages } from '../../../refusals.js';
+import { CASES } from '../../../rejects/cases.js';
+import type { Case } from '../../../rejects/table.js';
 
 const WRONG_FIELD: readonly Code[] = ['format.schema', 'format.version', 'format.other'];
 

@@ -1,11 +1,11 @@
-import { FAILURE_SIGN } from '../../model/failures/omissions.js';
-import { NAME_LETTER, withPlainScripts } from '../../model/notation/letters.js';
-import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
-import { BoundedCache } from '../../support/collections/bounded-cache.js';
-import { EditedText } from '../../support/input/edited-text.js';
-import { type TextLine, textLine, typedPosition, typedSpan } from '../../support/input/lines.js';
-import type { Reading } from '../../support/input/reading.js';
-import { normalizeLine } from '../../support/text/lookalike.js';
+import { FAILURE_SIGN } from '../../../model/failures/omissions.js';
+import { NAME_LETTER, withPlainScripts } from '../../../model/notation/letters.js';
+import { SCRIPT_LETTERS } from '../../../model/notation/math-alphabets.js';
+import { BoundedCache } from '../../../support/collections/bounded-cache.js';
+import { EditedText } from '../../../support/input/edited-text.js';
+import { type TextLine, textLine, typedPosition, typedSpan } from '../../../support/input/lines.js';
+import type { Reading } from '../../../support/input/reading.js';
+import { normalizeLine } from '../../../support/text/lookalike.js';
 import { MARKUP, PROCESS, SIMILAR, TITLE_NOTE } from './markup-rules.js';
 import { MAX_MARKUP_LENGTH, sectionsOf } from './markup-sections.js';
 

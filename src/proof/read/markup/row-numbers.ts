@@ -1,4 +1,4 @@
-import { type TextLine, typedSpan } from '../../support/input/lines.js';
+import { type TextLine, typedSpan } from '../../../support/input/lines.js';
 
 const FIRST_CELL = /^(\s*\|\s*)(\d+[.)]?)(?=\s*\|)/;
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ExecutionScanner } from '../../../src/proof/read/json-scanner.js';
-import { anyModel, randomWalks, smallModel } from '../../arbitraries.js';
-import { draws, law, premise } from '../../law.js';
-import { aName, damaged, parsed, read, readStrictly, written } from './reading.js';
+import { ExecutionScanner } from '../../../../src/proof/read/json/json-scanner.js';
+import { anyModel, randomWalks, smallModel } from '../../../arbitraries.js';
+import { draws, law, premise } from '../../../law.js';
+import { aName, damaged, parsed, read, readStrictly, written } from '../reading.js';
 
 /** The lines of some executions as they are written. */
 const lines = fc

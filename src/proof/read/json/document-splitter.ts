@@ -1,7 +1,7 @@
-import { bytesOf, GrowingBuffer, isSpace, readableText } from '../../support/input/bytes.js';
-import { type Position, toInvalid } from '../../support/input/diagnostic.js';
-import { MAX_LINE_BYTES, tooLong } from '../../support/input/lines.js';
-import type { ReadResult } from './step.js';
+import { bytesOf, GrowingBuffer, isSpace, readableText } from '../../../support/input/bytes.js';
+import { type Position, toInvalid } from '../../../support/input/diagnostic.js';
+import { MAX_LINE_BYTES, tooLong } from '../../../support/input/lines.js';
+import type { ReadResult } from '../step.js';
 
 const [QUOTE, BACKSLASH, COMMA, COLON, NEWLINE] = [0x22, 0x5c, 0x2c, 0x3a, 0x0a];
 const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];

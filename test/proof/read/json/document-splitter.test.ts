@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { found, type RejectionCase, testRejections } from '../../refusals.js';
-import { read } from './reading.js';
+import { found, type RejectionCase, testRejections } from '../../../refusals.js';
+import { read } from '../reading.js';
 
 const HEAD = '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}';
 

@@ -1,8 +1,8 @@
-import type { Explanation } from '../../model/notation/explain-execution.js';
-import { NAME_LETTER } from '../../model/notation/letters.js';
-import { ELLIPSIS } from '../../model/notation/signs.js';
-import { quote } from '../../support/text/json.js';
-import { lookalikeIn } from '../../support/text/lookalike.js';
+import type { Explanation } from '../../../model/notation/explain-execution.js';
+import { NAME_LETTER } from '../../../model/notation/letters.js';
+import { ELLIPSIS } from '../../../model/notation/signs.js';
+import { quote } from '../../../support/text/json.js';
+import { lookalikeIn } from '../../../support/text/lookalike.js';
 
 const UNKNOWN_COMMAND = new RegExp(
   String.raw`^[\s\{]*(?!${NAME_LETTER}|${ELLIPSIS})(\\[a-zA-Z]+)`,

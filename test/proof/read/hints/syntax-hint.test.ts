@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { OMISSION_SIGNS } from '../../../src/model/failures/omissions.js';
-import { formatExecution, parseExecution } from '../../../src/model/notation/notation.js';
-import { unexpected } from '../../../src/proof/read/syntax-hint.js';
-import { sameview } from '../../app/cli/sameview.js';
-import { anExecution } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
+import { OMISSION_SIGNS } from '../../../../src/model/failures/omissions.js';
+import { formatExecution, parseExecution } from '../../../../src/model/notation/notation.js';
+import { unexpected } from '../../../../src/proof/read/hints/syntax-hint.js';
+import { sameview } from '../../../app/cli/sameview.js';
+import { anExecution } from '../../../arbitraries.js';
+import { draws, law } from '../../../law.js';
 
 /** A line that follows the execution 000, the column of its error, and the message. */
 const SLIPS: readonly (readonly [line: string, column: number, message: string])[] = [

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { anyModel, randomWalks, smallModel } from '../../arbitraries.js';
-import { draws, law } from '../../law.js';
-import type { Step } from '../../oracle/judge.js';
-import { aName, parsed, read, written } from './reading.js';
+import { anyModel, randomWalks, smallModel } from '../../../arbitraries.js';
+import { draws, law } from '../../../law.js';
+import type { Step } from '../../../oracle/judge.js';
+import { aName, parsed, read, written } from '../reading.js';
 
 /** A byte that is put in the place of another, mostly one that means something there. */
 const substitute = fc.record({

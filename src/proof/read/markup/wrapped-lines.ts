@@ -1,18 +1,18 @@
-import { CLAUSE_START } from '../../model/notation/clause.js';
-import { bisect } from '../../support/collections/bisect.js';
-import { type Invalid, toInvalid } from '../../support/input/diagnostic.js';
+import { CLAUSE_START } from '../../../model/notation/clause.js';
+import { bisect } from '../../../support/collections/bisect.js';
+import { type Invalid, toInvalid } from '../../../support/input/diagnostic.js';
 import {
   MAX_LINE_BYTES,
   type TextLine,
   tooLong,
   typedPosition,
   typedSpan,
-} from '../../support/input/lines.js';
-import type { Reading } from '../../support/input/reading.js';
-import type { LineJoiner } from '../../support/input/text-reader.js';
+} from '../../../support/input/lines.js';
+import type { Reading } from '../../../support/input/reading.js';
+import type { LineJoiner } from '../../../support/input/text-reader.js';
+import { termsOf } from '../terms.js';
 import { endsWithSign, plainLine, plainNotation, wrapSeparator } from './markup.js';
 import { RowNumbers } from './row-numbers.js';
-import { termsOf } from './terms.js';
 
 /** After this many lines, the finished steps are passed on, so that memory stays bounded. */
 const LINES_PER_BATCH = 32;

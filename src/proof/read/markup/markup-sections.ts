@@ -1,4 +1,4 @@
-import type { TextSpan } from '../../support/input/edited-text.js';
+import type { TextSpan } from '../../../support/input/edited-text.js';
 import { SIMILAR } from './markup-rules.js';
 
 /** Maximum length of a text to which the markup rules apply, because some take quadratic time. */
