@@ -17,7 +17,7 @@ export async function withDeclaredFormat(
     return input;
   }
 
-  const { findDeclaration } = await import('../../support/input/declaration.js');
+  const { findDeclaration } = await import('../../support/input/recognition/declaration.js');
   const declaration = await findDeclaration(await readAgain());
   return declaresProof(declaration) ? input.withFormat(declaration) : input;
 }

@@ -1,11 +1,11 @@
 import { isProseAroundLemmas } from '../../proof/lemmas/format/read.js';
 import { skippedProofAt } from '../../proof/read/skipped-proof.js';
 import { isProseAroundChain } from '../../proof/read/text.js';
-import { findDeclaration } from '../../support/input/declaration.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import type { FormatName } from '../../support/input/format.js';
 import { type Chunks, openInput } from '../../support/input/input.js';
 import { read } from '../../support/input/reader.js';
+import { findDeclaration } from '../../support/input/recognition/declaration.js';
 import { type TextGrammar, TextReader } from '../../support/input/text-reader.js';
 
 /**

@@ -3,7 +3,7 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import { LinkTest } from '../../similarity/link/link-test.js';
 import { once } from '../../support/collections/lazy.js';
 import type { Position } from '../../support/input/diagnostic.js';
-import { decode } from '../../support/input/encoding.js';
+import { decode } from '../../support/input/encoding/encoding.js';
 import { LINE_FEED, textLine } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
 import { type FastPath, TextReader } from '../../support/input/text-reader.js';

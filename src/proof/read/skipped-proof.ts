@@ -1,13 +1,13 @@
 import { parseClause } from '../../model/notation/clause.js';
 import { isExecution } from '../../model/notation/parse.js';
 import { PatternFault } from '../../model/notation/parse-pattern.js';
-import { indexOfJsonProof } from '../../support/input/declaration.js';
 import type { Position } from '../../support/input/diagnostic.js';
 import { FORMATS } from '../../support/input/format.js';
 import { normalizeModelLine, readModelLine } from '../../support/input/header.js';
 import { textLine } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
-import { WINDOW_LINE } from '../../support/input/recognize.js';
+import { indexOfJsonProof } from '../../support/input/recognition/declaration.js';
+import { WINDOW_LINE } from '../../support/input/recognition/recognize.js';
 import { plainNotation } from './markup/markup.js';
 import { modelGrammar } from './model-line.js';
 import { ONLY_ELLIPSIS } from './parse-line.js';

@@ -1,10 +1,10 @@
 import { bytesOf, GrowingBuffer, leadingSpaces } from './bytes.js';
 import { type Diagnostic, diagnosticOf } from './diagnostic.js';
-import { toUtf8 } from './encoding.js';
+import { toUtf8 } from './encoding/encoding.js';
 import { LineEndings, MAX_LINE_BYTES, tooLong } from './lines.js';
 import { withoutFence } from './pasted-text.js';
 import { Reading } from './reading.js';
-import { type Recognized, recognize } from './recognize.js';
+import { type Recognized, recognize } from './recognition/recognize.js';
 
 /** Bytes as they arrive. */
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;

@@ -2,7 +2,7 @@ import { withPlainSpaces } from '../text/lookalike.js';
 import { GrowingBuffer, isSpace } from './bytes.js';
 import { FENCE_NOTE, fenceIn } from './code-fence.js';
 import type { Position } from './diagnostic.js';
-import { positionOf } from './encoding.js';
+import { positionOf } from './encoding/encoding.js';
 import type { Reading } from './reading.js';
 
 const START: Position = { line: 1, column: 1 };

@@ -1,8 +1,8 @@
+import { typedText } from './encoding/typed-text.js';
 import { linesOf, type TextSource } from './input.js';
 import { LineSplitter, MAX_LINE_BYTES } from './lines.js';
 import { withoutColours } from './pasted-text.js';
 import { Reading } from './reading.js';
-import { typedText } from './typed-text.js';
 
 /**
  * Reads the lines with the given numbers (counted from 1) as the user typed them. Stops after the

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../../src/scenario/command-line.js';
 import { FORMATS, type FormatName } from '../../../src/support/input/format.js';
-import { minimalDocument } from '../../../src/support/input/minimal-documents.js';
+import { minimalDocument } from '../../../src/support/input/json/minimal-documents.js';
 import { everyCommand } from '../../commands/every-command.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';

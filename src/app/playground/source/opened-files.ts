@@ -1,5 +1,5 @@
 import { GrowingBuffer } from '../../../support/input/bytes.js';
-import { decode, toUtf8 } from '../../../support/input/encoding.js';
+import { decode, toUtf8 } from '../../../support/input/encoding/encoding.js';
 import { Reading } from '../../../support/input/reading.js';
 
 /** The editor and the browser's storage are not meant for more. */

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { PROOF_FILE, readProofComments } from '../../../scenario/proof-comments.js';
-import { findDeclaration } from '../../../support/input/declaration.js';
 import { openWithoutFormat } from '../../../support/input/input.js';
+import { findDeclaration } from '../../../support/input/recognition/declaration.js';
 import { shellWord } from '../../../support/text/shell.js';
 import type { Context } from '../../framework/host/context.js';
 import { type Files, ignoreSystemError } from '../../framework/host/files.js';

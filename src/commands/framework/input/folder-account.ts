@@ -1,12 +1,12 @@
 import { basename, dirname, extname, join } from 'node:path';
+import { isUtf32, utf16Of } from '../../../support/input/encoding/encoding.js';
+import { declaresProof } from '../../../support/input/format.js';
+import type { Chunks } from '../../../support/input/input.js';
 import {
   type Declaration,
   findDeclaration,
   indexOfJsonProof,
-} from '../../../support/input/declaration.js';
-import { isUtf32, utf16Of } from '../../../support/input/encoding.js';
-import { declaresProof } from '../../../support/input/format.js';
-import type { Chunks } from '../../../support/input/input.js';
+} from '../../../support/input/recognition/declaration.js';
 import type { Context } from '../host/context.js';
 import { type Files, isSystemError } from '../host/files.js';
 import { performEach } from '../host/perform.js';

@@ -14,10 +14,10 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { documentReader } from '../../../support/input/document.js';
 import type { TextSource } from '../../../support/input/input.js';
+import { documentReader } from '../../../support/input/json/document.js';
+import type { Located } from '../../../support/input/json/located.js';
 import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
-import type { Located } from '../../../support/input/located.js';
 import { read, WholeReader } from '../../../support/input/reader.js';
 import { digestOf } from './format-result.js';
 import { shardSchema } from './schema.js';

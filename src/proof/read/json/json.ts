@@ -11,12 +11,12 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { formatValidator } from '../../../support/input/document.js';
-import { decode } from '../../../support/input/encoding.js';
+import { decode } from '../../../support/input/encoding/encoding.js';
+import { formatValidator } from '../../../support/input/json/document.js';
+import { type Located, locateJson, parseLocated } from '../../../support/input/json/located.js';
+import { parseQuickly } from '../../../support/input/json/quick-json.js';
+import { validator } from '../../../support/input/json/validate.js';
 import { LINE_FEED, LineSplitter, tooLong } from '../../../support/input/lines.js';
-import { type Located, locateJson, parseLocated } from '../../../support/input/located.js';
-import { parseQuickly } from '../../../support/input/quick-json.js';
-import { validator } from '../../../support/input/validate.js';
 import type { ChainReader, LinkSyntax } from '../chain-reader.js';
 import { type SuppliedModel, withDefaultProblem } from '../model-line.js';
 import { type ChainHeader, pass, type ReadResult, type StepConsumer } from '../step.js';

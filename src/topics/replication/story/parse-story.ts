@@ -6,8 +6,8 @@ import {
   type Invalid,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { documentReader } from '../../../support/input/document.js';
-import type { Located } from '../../../support/input/located.js';
+import { documentReader } from '../../../support/input/json/document.js';
+import type { Located } from '../../../support/input/json/located.js';
 import { grouped, range } from '../../../support/text/count.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';

@@ -1,8 +1,8 @@
 import type { Path } from '../../../kernel/model/model.js';
 import { bytesOf } from '../../../support/input/bytes.js';
 import { type Invalid, invalid, toInvalid } from '../../../support/input/diagnostic.js';
-import { locateJson } from '../../../support/input/located.js';
-import { type Validate, validator } from '../../../support/input/validate.js';
+import { locateJson } from '../../../support/input/json/located.js';
+import { type Validate, validator } from '../../../support/input/json/validate.js';
 import { quote } from '../../../support/text/json.js';
 import { etcdEventIn, etcdSchema } from './etcd/event.js';
 import { withVoterLog } from './etcd/vote-line.js';

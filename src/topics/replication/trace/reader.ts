@@ -7,11 +7,11 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { formatValidator } from '../../../support/input/document.js';
+import { formatValidator } from '../../../support/input/json/document.js';
+import { type Located, locateJson } from '../../../support/input/json/located.js';
+import { validator } from '../../../support/input/json/validate.js';
 import { LineSplitter } from '../../../support/input/lines.js';
-import { type Located, locateJson } from '../../../support/input/located.js';
 import type { Reader } from '../../../support/input/reader.js';
-import { validator } from '../../../support/input/validate.js';
 import { plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { etcdVerifier } from './etcd/checker.js';

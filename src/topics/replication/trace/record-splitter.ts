@@ -7,10 +7,10 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { decode } from '../../../support/input/encoding.js';
+import { decode } from '../../../support/input/encoding/encoding.js';
+import { locateJson } from '../../../support/input/json/located.js';
+import { parseQuickly } from '../../../support/input/json/quick-json.js';
 import { MAX_LINE_BYTES, tooLong } from '../../../support/input/lines.js';
-import { locateJson } from '../../../support/input/located.js';
-import { parseQuickly } from '../../../support/input/quick-json.js';
 import { damagedJsonTest } from './damaged-line.js';
 import type { TraceMapping } from './event.js';
 import { type LogRecord, parseLines, type UnparsedLine } from './line-parser.js';

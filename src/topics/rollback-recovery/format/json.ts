@@ -1,7 +1,7 @@
 import type { Message, Run } from '../../../model/events/run.js';
 import { invalid, type Position } from '../../../support/input/diagnostic.js';
-import { documentReader } from '../../../support/input/document.js';
-import type { Located } from '../../../support/input/located.js';
+import { documentReader } from '../../../support/input/json/document.js';
+import type { Located } from '../../../support/input/json/located.js';
 import { count } from '../../../support/text/count.js';
 import type { RunFault } from '../run-fault.js';
 import { complete, type RunResult, rejectRun } from './result.js';

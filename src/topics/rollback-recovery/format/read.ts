@@ -1,6 +1,6 @@
 import { withVisibleNames } from '../../../model/events/named-run.js';
 import { readableText } from '../../../support/input/bytes.js';
-import { decode } from '../../../support/input/encoding.js';
+import { decode } from '../../../support/input/encoding/encoding.js';
 import type { TextSource } from '../../../support/input/input.js';
 import { withoutSpecialSpaces, withoutWrappers } from '../../../support/input/pasted-text.js';
 import { read, WholeReader } from '../../../support/input/reader.js';

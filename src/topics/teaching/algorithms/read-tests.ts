@@ -3,7 +3,7 @@ import { isByzantine } from '../../../model/failures/adversary.js';
 import { explainModelFault } from '../../../model/notation/explain-execution.js';
 import type { ProblemName, ProblemQuestion } from '../../../model/problem/question.js';
 import { type Invalid, invalid, toInvalid } from '../../../support/input/diagnostic.js';
-import type { Located } from '../../../support/input/located.js';
+import type { Located } from '../../../support/input/json/located.js';
 import { quote } from '../../../support/text/json.js';
 import { isStandardProperty } from '../../algorithms/algorithm/selected-properties.js';
 import type { RunSetting } from '../../algorithms/algorithm/setting.js';

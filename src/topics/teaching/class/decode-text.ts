@@ -1,5 +1,5 @@
 import { type Invalid, invalid } from '../../../support/input/diagnostic.js';
-import { type Decoded, decode } from '../../../support/input/encoding.js';
+import { type Decoded, decode } from '../../../support/input/encoding/encoding.js';
 import { openInput } from '../../../support/input/input.js';
 import { read, WholeReader } from '../../../support/input/reader.js';
 import type { Reading } from '../../../support/input/reading.js';

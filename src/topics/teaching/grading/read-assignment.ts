@@ -20,10 +20,10 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { documentReader } from '../../../support/input/document.js';
 import type { Chunks } from '../../../support/input/input.js';
+import { documentReader } from '../../../support/input/json/document.js';
+import type { Located } from '../../../support/input/json/located.js';
 import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
-import type { Located } from '../../../support/input/located.js';
 import { read, WholeReader } from '../../../support/input/reader.js';
 import { Reading } from '../../../support/input/reading.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';

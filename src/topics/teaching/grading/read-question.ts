@@ -6,7 +6,7 @@ import {
   questionOf,
 } from '../../../model/problem/question.js';
 import { type Invalid, invalid } from '../../../support/input/diagnostic.js';
-import type { Located } from '../../../support/input/located.js';
+import type { Located } from '../../../support/input/json/located.js';
 
 /** The question that a part or a test of an assignment asks. `path` leads to its fields. */
 export function readQuestion(

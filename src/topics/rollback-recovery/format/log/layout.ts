@@ -1,7 +1,7 @@
 import { addToGroup } from '../../../../support/collections/groups.js';
 import { cleanLine } from '../../../../support/input/clean-line.js';
 import type { Position } from '../../../../support/input/diagnostic.js';
-import { positionOf } from '../../../../support/input/encoding.js';
+import { positionOf } from '../../../../support/input/encoding/encoding.js';
 import { timed } from '../../../../support/input/time-limit.js';
 
 /** A range of text from `start` (inclusive) to `end` (exclusive). */

@@ -1,6 +1,6 @@
 import { type Invalid, invalid, type Position } from '../../../../support/input/diagnostic.js';
-import { TEXT_EXPORTERS } from '../../../../support/input/recognize.js';
-import { type Validate, validator } from '../../../../support/input/validate.js';
+import { type Validate, validator } from '../../../../support/input/json/validate.js';
+import { TEXT_EXPORTERS } from '../../../../support/input/recognition/recognize.js';
 import {
   goSchema,
   nodeSchema,

@@ -5,9 +5,9 @@ import {
   type Position,
   toInvalid,
 } from '../../../../support/input/diagnostic.js';
+import { type Located, locateJson, pointerOf } from '../../../../support/input/json/located.js';
+import { parseQuickly } from '../../../../support/input/json/quick-json.js';
 import { LINE_FEED, MAX_LINE_BYTES } from '../../../../support/input/lines.js';
-import { type Located, locateJson, pointerOf } from '../../../../support/input/located.js';
-import { parseQuickly } from '../../../../support/input/quick-json.js';
 import type { Reader } from '../../../../support/input/reader.js';
 import { catchTimeout } from '../../../../support/input/time-limit.js';
 import { count, groupedCount, plural } from '../../../../support/text/count.js';

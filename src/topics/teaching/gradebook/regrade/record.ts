@@ -1,6 +1,6 @@
 import { once } from '../../../../support/collections/lazy.js';
 import { readableText } from '../../../../support/input/bytes.js';
-import { validator } from '../../../../support/input/validate.js';
+import { validator } from '../../../../support/input/json/validate.js';
 import { jsonIn } from '../../../../support/text/json.js';
 import type { Gradebook, KeptEdit, ScoreBasis } from '../../grading/grade.js';
 import { firstErrors } from '../feedback.js';

@@ -1,5 +1,8 @@
 import { bytesOf } from '../../../../support/input/bytes.js';
-import { windows1252Bytes, windows1252Text } from '../../../../support/input/windows-1252.js';
+import {
+  windows1252Bytes,
+  windows1252Text,
+} from '../../../../support/input/encoding/windows-1252.js';
 import { visibleLines } from '../../../../support/text/escape.js';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { documentReader } from '../../../src/support/input/document.js';
+import { documentReader } from '../../../../src/support/input/json/document.js';
 
 const text = { type: 'string' };
 const texts = { type: 'array', items: text, minItems: 1 };

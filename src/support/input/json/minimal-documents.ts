@@ -1,4 +1,4 @@
-import type { FormatName } from './format.js';
+import type { FormatName } from '../format.js';
 
 const MODEL = { n: 3, f: 1, rounds: 1 };
 

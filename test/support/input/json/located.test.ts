@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { locateJson, parseLocated } from '../../../src/support/input/located.js';
-import { draws, law, premise, slowLaw } from '../../law.js';
+import { locateJson, parseLocated } from '../../../../src/support/input/json/located.js';
+import { draws, law, premise, slowLaw } from '../../../law.js';
 
 const here = (line: number, column: number) => ({ line, column });
 

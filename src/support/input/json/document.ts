@@ -1,6 +1,6 @@
-import { once } from '../collections/lazy.js';
-import { type Invalid, type Position, toInvalid } from './diagnostic.js';
-import { type FormatName, formatNamed, otherFormat, versionFault } from './format.js';
+import { once } from '../../collections/lazy.js';
+import { type Invalid, type Position, toInvalid } from '../diagnostic.js';
+import { type FormatName, formatNamed, otherFormat, versionFault } from '../format.js';
 import { type Located, locateJson, pointerOf } from './located.js';
 import { minimalDocument } from './minimal-documents.js';
 import { parseQuickly } from './quick-json.js';

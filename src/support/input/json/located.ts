@@ -6,10 +6,10 @@ import {
   type StringNode,
   type ValueNode,
 } from '@humanwhocodes/momoa';
-import type { Path } from '../../kernel/model/model.js';
-import { quote } from '../text/json.js';
-import { type Diagnostic, type Invalid, type Position, toInvalid } from './diagnostic.js';
-import { decode, positionOf } from './encoding.js';
+import type { Path } from '../../../kernel/model/model.js';
+import { quote } from '../../text/json.js';
+import { type Diagnostic, type Invalid, type Position, toInvalid } from '../diagnostic.js';
+import { decode, positionOf } from '../encoding/encoding.js';
 
 /**
  * No supported format nests deeper. Deeper values are rejected before the recursive parser runs.

@@ -1,5 +1,5 @@
-import { bytesOf, GrowingBuffer, textOf } from './bytes.js';
-import type { FixEdit } from './diagnostic.js';
+import { bytesOf, GrowingBuffer, textOf } from '../bytes.js';
+import type { FixEdit } from '../diagnostic.js';
 import { utf16Of } from './encoding.js';
 import { typedParts, typedText } from './typed-text.js';
 import { windows1252Bytes } from './windows-1252.js';

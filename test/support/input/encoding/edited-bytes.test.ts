@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { editedBytes } from '../../../src/support/input/edited-bytes.js';
-import { law } from '../../law.js';
+import { editedBytes } from '../../../../src/support/input/encoding/edited-bytes.js';
+import { law } from '../../../law.js';
 
 const ENCODINGS = {
   'UTF-8': (text: string) => Buffer.from(text),

@@ -1,14 +1,14 @@
-import { withoutLookalikes } from '../text/lookalike.js';
-import { readableText } from './bytes.js';
-import { FENCE_NOTE } from './code-fence.js';
-import type { Position } from './diagnostic.js';
-import { decode } from './encoding.js';
-import { declaresProof, formatNamed } from './format.js';
+import { withoutLookalikes } from '../../text/lookalike.js';
+import { readableText } from '../bytes.js';
+import { FENCE_NOTE } from '../code-fence.js';
+import type { Position } from '../diagnostic.js';
+import { decode } from '../encoding/encoding.js';
+import { declaresProof, formatNamed } from '../format.js';
+import { type Chunks, type Input, openWithoutFormat } from '../input.js';
+import { LineSplitter } from '../lines.js';
+import { withoutColours } from '../pasted-text.js';
+import { Reading } from '../reading.js';
 import { FormatField } from './format-field.js';
-import { type Chunks, type Input, openWithoutFormat } from './input.js';
-import { LineSplitter } from './lines.js';
-import { withoutColours } from './pasted-text.js';
-import { Reading } from './reading.js';
 import type { Recognized } from './recognize.js';
 
 /** The format that an input states for itself, in its header or in its JSON field `format`. */

@@ -1,4 +1,4 @@
-import { textOf } from './bytes.js';
+import { textOf } from '../bytes.js';
 
 const [QUOTE, BACKSLASH, COLON] = [0x22, 0x5c, 0x3a];
 

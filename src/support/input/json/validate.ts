@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module';
 import type { ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
-import { plural } from '../text/count.js';
-import { quote } from '../text/json.js';
-import { list } from '../text/list.js';
-import type { Diagnostic } from './diagnostic.js';
+import { plural } from '../../text/count.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
+import type { Diagnostic } from '../diagnostic.js';
 import type { Located } from './located.js';
 
 /** Returns the first violation of a JSON Schema (2020-12), or undefined if the value is valid. */

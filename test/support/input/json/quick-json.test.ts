@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { locateJson } from '../../../src/support/input/located.js';
-import { parseQuickly } from '../../../src/support/input/quick-json.js';
-import { draws, law, premise } from '../../law.js';
+import { locateJson } from '../../../../src/support/input/json/located.js';
+import { parseQuickly } from '../../../../src/support/input/json/quick-json.js';
+import { draws, law, premise } from '../../../law.js';
 
 const LIMIT = 1 << 16;
 const quickly = (text: string) => parseQuickly(Buffer.from(text), LIMIT);

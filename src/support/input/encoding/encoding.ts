@@ -1,6 +1,6 @@
-import { bytesOf, GrowingBuffer, readableText, textOf } from './bytes.js';
-import { type Invalid, invalid, type Position } from './diagnostic.js';
-import type { Reading } from './reading.js';
+import { bytesOf, GrowingBuffer, readableText, textOf } from '../bytes.js';
+import { type Invalid, invalid, type Position } from '../diagnostic.js';
+import type { Reading } from '../reading.js';
 import { windows1252Text } from './windows-1252.js';
 
 export interface Decoded {

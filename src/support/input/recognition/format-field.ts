@@ -1,4 +1,4 @@
-import { jsonIn } from '../text/json.js';
+import { jsonIn } from '../../text/json.js';
 
 const QUOTE = 0x22;
 const COMMA = 0x2c;

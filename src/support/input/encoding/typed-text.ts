@@ -1,4 +1,4 @@
-import { textOf } from './bytes.js';
+import { textOf } from '../bytes.js';
 import { windows1252Text } from './windows-1252.js';
 
 const HASH = 0x23;

@@ -1,7 +1,7 @@
-import { readableText } from './bytes.js';
-import type { Position } from './diagnostic.js';
-import { positionOf } from './encoding.js';
-import { type FormatName, formatNamed } from './format.js';
+import { readableText } from '../bytes.js';
+import type { Position } from '../diagnostic.js';
+import { positionOf } from '../encoding/encoding.js';
+import { type FormatName, formatNamed } from '../format.js';
 
 /** A detected format, and the position of the evidence for it. */
 export interface Recognized {

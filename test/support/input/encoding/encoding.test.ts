@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decode } from '../../../src/support/input/encoding.js';
-import { law } from '../../law.js';
+import { decode } from '../../../../src/support/input/encoding/encoding.js';
+import { law } from '../../../law.js';
 
 const at = { line: 7, column: 5 };
 const text = fc.string({

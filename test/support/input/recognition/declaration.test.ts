@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bytesOf } from '../../../src/support/input/bytes.js';
-import { findDeclaration } from '../../../src/support/input/declaration.js';
-import { formatNamed } from '../../../src/support/input/format.js';
-import { law } from '../../law.js';
+import { bytesOf } from '../../../../src/support/input/bytes.js';
+import { formatNamed } from '../../../../src/support/input/format.js';
+import { findDeclaration } from '../../../../src/support/input/recognition/declaration.js';
+import { law } from '../../../law.js';
 
 function inChunks(text: string, size: number): Uint8Array[] {
   const bytes = bytesOf(text);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { documentReader } from '../../../src/support/input/document.js';
-import { slowTest } from '../../law.js';
-import { found, type RejectionCase, testRejections } from '../../refusals.js';
+import { documentReader } from '../../../../src/support/input/json/document.js';
+import { slowTest } from '../../../law.js';
+import { found, type RejectionCase, testRejections } from '../../../refusals.js';
 
 const ofType = (type: string) => ({ type });
 
