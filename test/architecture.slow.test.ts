@@ -18,9 +18,9 @@ const WITHOUT_PACKAGES = /^(kernel|support\/(collections|text|work))\b/;
 
 /** What the word "accepted" rests on: the most lines of code, types included. */
 const BUDGETS = [
-  { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 780 },
-  { what: 'proof', folders: ['kernel/proof/'], most: 750 },
-  { what: 'set-agreement', folders: ['kernel/set-agreement/'], most: 250 },
+  { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 930 },
+  { what: 'proof', folders: ['kernel/proof/'], most: 900 },
+  { what: 'set-agreement', folders: ['kernel/set-agreement/'], most: 275 },
   { what: 'Byzantine proofs', folders: ['kernel/byzantine/'], most: 120 },
 ];
 

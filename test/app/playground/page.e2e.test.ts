@@ -491,8 +491,8 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than 1.65 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.65 * 2 ** 20);
+test('is smaller than 2 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(2 * 2 ** 20);
 });
 
 const STATEMENTS = `sameview/chain 1

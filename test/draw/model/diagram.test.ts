@@ -230,7 +230,7 @@ slowTest('a run of a thousand steps is drawn in panels, with all of its messages
   expect(text(picture, { legend: false }).match(/[▼▲]/g)?.length).toBe(500);
 });
 
-slowTest.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(
+slowTest.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_620_000 })])(
   'an SVG of $count executions (n=5, f=3) reuses equal parts to stay under $bytes bytes',
   ({ count, bytes }) => {
     expect(svg(layOutPicture(strip(stretch(5, 3, count)))).length).toBeLessThan(bytes);

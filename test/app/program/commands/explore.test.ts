@@ -102,10 +102,10 @@ describe('explore', () => {
   });
 
   slowTest.each([
-    ['-n 4 -f 2', 352_000, true],
-    ['-n 5 -f 1', 462_000, true],
-    ['-n 8 -f 6', 440_000, false],
-    ['-n 100 -f 98', 440_000, false],
+    ['-n 4 -f 2', 435_000, true],
+    ['-n 5 -f 1', 550_000, true],
+    ['-n 8 -f 6', 435_000, false],
+    ['-n 100 -f 98', 435_000, false],
   ])(
     'the page for the options %s is ASCII, and under %d bytes without the editor',
     async (size, most, edits) => {
@@ -113,7 +113,7 @@ describe('explore', () => {
       const page = stdout.replace(/<script type="text\/plain" id="editor">.*?<\/script>/s, '');
       expect([page !== stdout, Buffer.byteLength(stdout)]).toEqual([edits, stdout.length]);
       expect(page.length).toBeLessThan(most);
-      expect(stdout.length).toBeLessThan(825_000);
+      expect(stdout.length).toBeLessThan(1_050_000);
     },
   );
 

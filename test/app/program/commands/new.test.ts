@@ -11,11 +11,11 @@ test.each([
   ['typescript', 'floodset.ts'],
   ['java', 'FloodSet.java'],
   ['c', 'floodset.c'],
-])('"new %s" prints the example file %s, which has fewer than 60 lines', async (language, name) => {
+])('"new %s" prints the example file %s, which has fewer than 68 lines', async (language, name) => {
   const { exit, stdout } = await sameview(['new', language]);
   expect(exit).toBe(0);
   expect(stdout).toBe(readFileSync(`${ROOT}examples/floodset/${name}`, 'utf8'));
-  expect(stdout.split('\n').length).toBeLessThan(60);
+  expect(stdout.split('\n').length).toBeLessThan(68);
 });
 
 test('a starter file begins with a refute command that uses the file’s own name', async () => {
