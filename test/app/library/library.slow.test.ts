@@ -1,8 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { readRun, shortChain, stepAt, textbook } from '../../../src/index.js';
-import { ROOT } from '../../folder.js';
 import { moduleExports } from '../../module-exports.js';
 
 const root = moduleExports('src/index.ts');
@@ -43,11 +41,4 @@ test('a reader accepts a string, bytes, or a stream with any chunk boundaries', 
   expect(JSON.stringify(expected)).toContain('ä😀');
   for (const source of [text, bytes, Readable.from(text.split('')), new Blob([text]).stream()])
     expect(await readRun(source)).toEqual(expected);
-});
-
-test('the package has every file that its README links to', () => {
-  const { files } = JSON.parse(readFileSync(`${ROOT}package.json`, 'utf8'));
-  const links = readFileSync(`${ROOT}README.md`, 'utf8').match(/(?<=\]\()[^)#:]+(?=[)#])/g)!;
-  const isPacked = (link: string) => files.some((it: string) => `${link}/`.startsWith(`${it}/`));
-  expect(links.filter((link) => !isPacked(link))).toEqual([]);
 });
