@@ -4,7 +4,7 @@ import { examplesSection } from '../../../commands/framework/declare/examples.js
 import { traitsOf } from '../../../commands/framework/declare/option.js';
 import { GROUPS } from '../../../commands/framework/declare/option-traits.js';
 
-/** Opens `sameview`, `-h` and `--help`. The README starts with the same commands. */
+/** Opens `sameview`, `-h` and `--help`. */
 export const GET_STARTED = `Check a proof:
   sameview generate -n 3 -f 1 -o proof.chain
   sameview check proof.chain
