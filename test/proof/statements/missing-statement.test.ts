@@ -57,7 +57,7 @@ test('no statement is suggested if only one link is missing', async () => {
 });
 
 test.each([
-  ['α_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ α^{i+1}', 'then restore'],
+  ['α^i p_i@1 ~ α^{i+1}', 'then restore'],
   ['β_j^i ~ β_{j+1}^i\nα^i ~ β_{n-1}^i', 'before that, remove'],
 ])('the half proof %j is told about the input', async (statements, remedy) => {
   const words = await wordsOf('-n 4 -f 1', statements);
@@ -70,4 +70,9 @@ const FIXED_RECEIVER =
 
 test('if the links break off, a value that a statement skips is named', async () => {
   expect(await wordsOf('', FIXED_RECEIVER)).toContain('line 3 skips k=1, because C_2 p1@1:p1');
+});
+
+test('a half proof that skips β is told what β is', async () => {
+  const words = await wordsOf('-n 4 -f 1', 'α_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ α^{i+1}');
+  expect(words).toContain('β_j^i is α_j^i after the crashing process has changed its input');
 });
