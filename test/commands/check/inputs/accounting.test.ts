@@ -106,6 +106,16 @@ slowLaw([fc.oneof(textLayout, jsonLayout), encoding], { numRuns: draws(100) })(
   },
 );
 
+test('a quoted JSON proof is noticed even if its format field lies in two chunks', async () => {
+  const CHUNK_BYTES = 1 << 18;
+  const json = await generated('-n 3 -f 1 --json');
+  const before = 'My answer:'.padEnd(CHUNK_BYTES - json.indexOf('/chain'), '\n');
+  write('a.chain', PROOF);
+  const file = write('answer.md', before + json);
+
+  expect((await report('verify', folder)).unchecked).toEqual([{ file, reason: 'quotation' }]);
+});
+
 test('a backup is skipped only if its original is verified, and it is not named', async () => {
   for (const name of ['a.chain', 'a.chain~', 'a.chain~.bak', 'a.chain.old', 'gone.chain~']) {
     write(name, PROOF);

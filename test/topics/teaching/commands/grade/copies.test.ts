@@ -130,3 +130,12 @@ test.runIf(process.platform === 'linux')(
     expect(readdirSync('.').sort()).toEqual(['hw.json', 'in', 'table.txt']);
   },
 );
+
+test('after older copies are deleted, a new copy gets the highest number', async () => {
+  write('.sameview-backups/2/g.csv', 'an earlier table');
+  write('g.csv', 'the latest table');
+
+  await grade('-o g.csv');
+  expect(read('.sameview-backups/2/g.csv')).toBe('an earlier table');
+  expect(read('.sameview-backups/3/g.csv')).toBe('the latest table');
+});
