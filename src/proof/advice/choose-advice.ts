@@ -34,8 +34,9 @@ interface NoEdit {
 }
 
 /** A checked chain, with its diagnosis if it is rejected. */
-export type DiagnosedChain =
-  Exclude<CheckedChain, RejectedChain> | (RejectedChain & { readonly diagnosis: Diagnosis });
+export type DiagnosedChain = Exclude<CheckedChain, RejectedChain> | ChainWithDiagnosis;
+
+type ChainWithDiagnosis = RejectedChain & { readonly diagnosis: Diagnosis };
 
 /** Which sources of advice the author may see. Each one takes time, and reveals part of a proof. */
 export interface AdviceRequest {
@@ -54,29 +55,23 @@ export interface AdviceRequest {
  * language server all ask this function. Every source has passed its edit through `EditGate`.
  */
 export async function chooseAdvice(chain: DiagnosedChain, request: AdviceRequest): Promise<Advice> {
-  const isAtEnd = stopsShort(chain);
-  const wayOn = once(() => wayOnFor(chain, request));
-  const fix = once(() => fixFor(chain, request));
+  const continuation = once(() => continuationFor(chain, request));
   const nextLine = async (): Promise<OfferedEdit | undefined> => {
-    const line = request.plans === 'line' ? (await wayOn()).next?.fix : undefined;
+    const line = request.plans === 'line' ? (await continuation()).next?.fix : undefined;
     return line && { kind: 'next-line', fix: line };
   };
 
   const edit =
-    // If every link is valid, an author who asks for the next line wants to go on, not to edit.
-    (isAtEnd ? await nextLine() : undefined) ??
-    (await unlessItAddsGap(await fix(), chain)) ??
-    // No line could follow a fix that adds a ≈, so such a fix comes only after the next line.
-    (await nextLine()) ??
-    (await fix()) ??
-    (await completionFor(chain, request));
-
+    chain.status === 'rejected'
+      ? await editForRejected(chain, request, nextLine)
+      : ((await nextLine()) ?? (await completionFor(chain, request)));
   if (edit === undefined) {
-    return { kind: 'none', ...(await wayOn()) };
+    return { kind: 'none', ...(await continuation()) };
   }
+
   // Goals would distract from the fix for a false step.
-  const showsGoals = isAtEnd || edit.kind === 'next-line';
-  return showsGoals ? { ...edit, next: (await wayOn()).next } : edit;
+  const showsGoals = stopsShort(chain) || edit.kind === 'next-line';
+  return showsGoals ? { ...edit, next: (await continuation()).next } : edit;
 }
 
 /** Picks the edit of the smallest size in a range. An error at any size beats a completion. */
@@ -96,7 +91,7 @@ export async function firstErrorWithFix(
 }
 
 /** Plans the open goals, and on request the next line, from the last valid execution. */
-async function wayOnFor(
+async function continuationFor(
   chain: DiagnosedChain,
   { plans, errorIndex = 0 }: AdviceRequest,
 ): Promise<Continuation> {
@@ -104,16 +99,33 @@ async function wayOnFor(
   return isWanted && errorIndex === 0 ? continuationOf(chain, { withLine: plans === 'line' }) : {};
 }
 
+/** Chooses between the fix for a rejected chain's error and its next line. */
+async function editForRejected(
+  chain: ChainWithDiagnosis,
+  request: AdviceRequest,
+  nextLine: () => Promise<OfferedEdit | undefined>,
+): Promise<OfferedEdit | undefined> {
+  // If every link is valid, an author who asks for the next line wants to go on, not to edit.
+  const lineAtEnd = stopsShort(chain) ? await nextLine() : undefined;
+  if (lineAtEnd) {
+    return lineAtEnd;
+  }
+
+  const fix = await fixFor(chain.diagnosis, request);
+  if (fix && !(await addsFirstGap(fix, chain))) {
+    return fix;
+  }
+
+  // No line could follow a fix that adds a ≈, so such a fix comes only after the next line.
+  return (await nextLine()) ?? fix;
+}
+
 /** Drops the steps that follow a finished proof, or else repairs the step that has the error. */
 async function fixFor(
-  chain: DiagnosedChain,
+  diagnosis: Diagnosis,
   { searchesFix, errorIndex = 0 }: AdviceRequest,
 ): Promise<ErrorEdit | undefined> {
-  if (chain.status !== 'rejected' || !searchesFix) {
-    return undefined;
-  }
-  const { diagnosis } = chain;
-  if (diagnosis.causes[errorIndex]?.isBeyondFix) {
+  if (!searchesFix || diagnosis.causes[errorIndex]?.isBeyondFix) {
     return undefined;
   }
 
@@ -128,37 +140,43 @@ async function fixFor(
   return error && { kind: 'fix', error };
 }
 
-/** Returns a fix, unless it would turn the chain into a sketch. */
-async function unlessItAddsGap(
-  edit: ErrorEdit | undefined,
-  chain: DiagnosedChain,
-): Promise<ErrorEdit | undefined> {
-  if (edit === undefined || chain.status !== 'rejected' || chain.source === undefined) {
-    return edit;
-  }
+/** Whether a fix would turn the chain into a sketch. */
+async function addsFirstGap({ error }: ErrorEdit, { source }: RejectedChain): Promise<boolean> {
   const { makesSketch } = await import('../fix/makes-sketch.js');
-  return makesSketch(chain.source, edit.error.fix.edits) ? undefined : edit;
+  return source !== undefined && makesSketch(source, error.fix.edits);
 }
 
 /** Returns the fix that a valid but unfinished text gets if the bound is required of it. */
 async function completionFor(
-  chain: DiagnosedChain,
-  { searchesFix, addsStatement, plans }: AdviceRequest,
+  chain: CheckedChain,
+  request: AdviceRequest,
 ): Promise<ErrorEdit | undefined> {
-  if (chain.status !== 'unfinished' || !searchesFix) {
+  if (chain.status !== 'unfinished' || !request.searchesFix || hasOwnGoal(chain)) {
     return undefined;
   }
-  const { claim, from, to } = chain.requirements;
-  const hasOwnGoal = (claim ?? from ?? to) !== undefined;
-  const lacksStatement = addsStatement && chain.statements?.missingStatement() !== undefined;
-  // The planner knows only consensus, so for another problem, this is the only advice.
-  const { problem } = chain.model;
-  const hasNoPlan = plans !== 'nothing' && problem !== undefined && !isPlainConsensus(problem);
-  if (hasOwnGoal || !(lacksStatement || hasNoPlan)) {
+  if (!wantsMissingStatement(chain, request) && !wantsUnavailablePlan(chain, request)) {
     return undefined;
   }
 
   const { fixUnderClaim } = await import('./completion.js');
   const error = chain.source && (await fixUnderClaim(chain.source));
   return error && { kind: 'completion', error };
+}
+
+/** Whether the author has said what the chain must show, which need not be the bound. */
+function hasOwnGoal({ requirements: { claim, from, to } }: CheckedChain): boolean {
+  return (claim ?? from ?? to) !== undefined;
+}
+
+/** Whether the text lacks a statement, and the author has asked for it to be added. */
+function wantsMissingStatement(
+  { statements }: CheckedChain,
+  { addsStatement = false }: AdviceRequest,
+): boolean {
+  return addsStatement && statements?.missingStatement() !== undefined;
+}
+
+/** Whether the author asks for a plan for another problem than consensus, which has no planner. */
+function wantsUnavailablePlan({ model }: CheckedChain, { plans }: AdviceRequest): boolean {
+  return plans !== 'nothing' && model?.problem !== undefined && !isPlainConsensus(model.problem);
 }

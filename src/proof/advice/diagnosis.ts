@@ -30,25 +30,22 @@ export async function diagnosisOf(
   const shown = pieces ?? checked;
   const isInPieces = pieces !== undefined;
   const causes = hints === 'all' ? await causesOf(shown, renumbering) : [];
-  const asWritten =
-    isInPieces &&
-    explainFaults(checked.faulty, checked.requirements, 'few').map(({ code, at }) => ({
-      code,
-      at,
-    }));
-  const [first, ...others] = explainFaults(
-    shown.faulty,
-    shown.requirements,
-    hints,
-    renumbering,
-  ).map(
-    (it, i): Diagnostic => ({
-      ...it,
-      ...(causes[i] && { hint: causes[i].hint }),
-      ...(asWritten && { asWritten: i === 0 ? asWritten : [] }),
+
+  const asWritten = isInPieces ? errorsAsWritten(checked) : undefined;
+  const explained = explainFaults(shown.faulty, shown.requirements, hints, renumbering);
+  const [first, ...others] = explained.map(
+    (diagnostic, index): Diagnostic => ({
+      ...diagnostic,
+      ...(causes[index] && { hint: causes[index].hint }),
+      ...(asWritten && { asWritten: index === 0 ? asWritten : [] }),
     }),
   );
   return { shown, isInPieces, diagnostics: [first!, ...others], causes };
+}
+
+/** Returns the codes and positions of the errors that a text has if it is read as one chain. */
+function errorsAsWritten({ faulty, requirements }: RejectedChain): Diagnostic['asWritten'] {
+  return explainFaults(faulty, requirements, 'few').map(({ code, at }) => ({ code, at }));
 }
 
 /** The first error of a chain that a command cannot use. */

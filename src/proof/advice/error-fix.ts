@@ -28,15 +28,19 @@ export async function errorFix(
   }
 
   const hinted = await tryHint(shown, fault, cause);
+  // Edits that are a second choice may hide a typo, so the search runs even if they succeed.
   if (hinted?.completesProof && !cause?.isSecondChoice) {
     return withHintedFix(diagnostic, hinted);
   }
 
-  const found = await findFix(shown, fault);
-  if (hinted && !found?.completesProof) {
+  const searched = await findFix(shown, fault);
+  if (hinted && !searched?.completesProof) {
     return withHintedFix(diagnostic, hinted);
   }
-  return found && { ...diagnostic, hint: hintFor(found, cause, diagnostic), fix: found.fix };
+  if (searched === undefined) {
+    return undefined;
+  }
+  return { ...diagnostic, hint: hintFor(searched, cause, diagnostic), fix: searched.fix };
 }
 
 function withHintedFix(diagnostic: Diagnostic, { fix, outcome }: HintedFix): FixedError {
@@ -49,10 +53,19 @@ async function tryHint(
   fault: ChainFault,
   cause: FaultCause | undefined,
 ): Promise<HintedFix | undefined> {
-  const hasEdits = cause ? cause.edits : fault.kind === 'unreadable' && fault.remedy;
-  const draft = hasEdits && draftOf(checked, fault);
-  const edits = draft && (cause?.edits ?? remedyEdits(draft));
-  return edits ? hintedFix(draft, edits) : undefined;
+  const hasRemedy = fault.kind === 'unreadable' && fault.remedy !== undefined;
+  const spellsOutEdits = cause ? cause.edits !== undefined : hasRemedy;
+  if (!spellsOutEdits) {
+    return undefined;
+  }
+
+  const draft = draftOf(checked, fault);
+  if (draft === undefined) {
+    return undefined;
+  }
+
+  const edits = cause?.edits ?? remedyEdits(draft);
+  return edits && hintedFix(draft, edits);
 }
 
 /** The hint above an edit that the search has found. It gives no advice that the edit ignores. */
