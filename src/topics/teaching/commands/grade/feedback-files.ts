@@ -25,7 +25,7 @@ export async function writeFeedback(
       path,
       content,
       isHandedOut: !isZip,
-      withoutCopy: async () => uncopied.push(path),
+      onCopyFailure: async () => uncopied.push(path),
     });
 
   if (isZip) {

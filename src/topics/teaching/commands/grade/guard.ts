@@ -20,7 +20,7 @@ export interface GuardedOutput {
   /** Whether its folder is handed out to students, and so must not get any copies. */
   readonly isHandedOut?: boolean;
   /** Is called before the file is replaced, if no copy of it could be made. It may throw. */
-  readonly withoutCopy: () => Promise<unknown> | undefined;
+  readonly onCopyFailure: () => Promise<unknown>;
 }
 
 export const BACKUP_FOLDER = '.sameview-backups';
@@ -30,7 +30,7 @@ export const BACKUP_FOLDER = '.sameview-backups';
  * wrote a file, because even a table that `grade` wrote may be the only place that has an edit.
  */
 export class Guard {
-  /** This run's folder of copies, by the folder that holds the hidden one. */
+  /** This run's folder of copies, by the folder that contains `BACKUP_FOLDER`. */
   readonly #runFolders = new Map<string, Promise<string>>();
   readonly #feedbackFolders = new Map<string, Promise<void>>();
 
@@ -40,7 +40,10 @@ export class Guard {
     readonly table: string | undefined,
   ) {}
 
-  /** @throws CommandError */
+  /**
+   * Writes a file, after copying its previous contents if they differ.
+   * @throws CommandError
+   */
   async write(output: GuardedOutput): Promise<void> {
     const { path, content, like } = output;
     const bytes = typeof content === 'string' ? bytesOf(content) : content;
@@ -54,7 +57,7 @@ export class Guard {
       if (!(error instanceof CommandError)) {
         throw error;
       }
-      await output.withoutCopy();
+      await output.onCopyFailure();
     }
 
     await this.files.write(path, (sink) => sink.write(bytes), { like });
@@ -73,7 +76,7 @@ export class Guard {
     await files.write(copy, (sink) => sink.write(bytes), { like: output.like ?? output.path });
   }
 
-  /** Returns the folder that holds the hidden one. */
+  /** Returns the folder whose `BACKUP_FOLDER` gets the copy of an output. */
   #homeOf({ path, isHandedOut }: GuardedOutput): string {
     if (!isHandedOut) {
       return dirname(path);
@@ -98,7 +101,7 @@ export class Guard {
   }
 }
 
-/** Several files may be written at the same time, and they must share their folders. */
+/** Makes the value for a key only once, so that concurrent writes share their folders. */
 function madeOnce<T>(made: Map<string, T>, key: string, make: () => T): T {
   const value = made.get(key) ?? make();
   made.set(key, value);
@@ -126,7 +129,8 @@ async function makeRunFolder(files: Files, home: string): Promise<string> {
   }
 
   const numbers = names.filter((name) => /^\d{1,9}$/.test(name)).map(Number);
-  const folder = join(hidden, `${numbers.reduce((a, b) => Math.max(a, b), 0) + 1}`);
+  const lastNumber = numbers.reduce((a, b) => Math.max(a, b), 0);
+  const folder = join(hidden, `${lastNumber + 1}`);
   await files.makeFolder(folder, { like: home });
   return folder;
 }

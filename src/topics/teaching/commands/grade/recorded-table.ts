@@ -37,18 +37,23 @@ export async function writeRecorded(
 ): Promise<string | undefined> {
   const hasRecord = record !== undefined && (await isRecordable(files, path));
   let backup: string | undefined;
-  const withoutCopy = once(async () => {
+  const backUpOnce = once(async () => {
     backup = await backUp(files, path);
   });
   if (needsBackup) {
-    await withoutCopy();
+    await backUpOnce();
   }
 
   const release = holdInterrupts();
   try {
-    await guard.write({ path, content: table, withoutCopy });
+    await guard.write({ path, content: table, onCopyFailure: backUpOnce });
     if (hasRecord) {
-      await guard.write({ path: recordPath(path), content: record, like: path, withoutCopy });
+      await guard.write({
+        path: recordPath(path),
+        content: record,
+        like: path,
+        onCopyFailure: backUpOnce,
+      });
     }
   } finally {
     await release();

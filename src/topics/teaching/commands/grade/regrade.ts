@@ -66,7 +66,9 @@ export async function regrade(
     : unedited;
 
   const replaced = isInPlace ? overrides : await readReplaced(files, fresh, paths.output);
-  const regraded = new Map(fresh.students.map((it, index) => [it, book.students[index]!]));
+  const regraded = new Map(
+    fresh.students.map((student, index) => [student, book.students[index]!]),
+  );
   const lastRows = (replaced ?? overrides)?.matches ?? [];
   const doubts = [
     ...outdatedEditWarnings(book),

@@ -32,11 +32,12 @@ export async function saveTable(
     gradeTableIn(bytesOf(format === 'json' ? gradebookCsv(book) : table), bytesOf(record), fresh);
   const lost = replaced ? await lostCells(replaced, readNewTable) : [];
 
+  const needsBackup = lost.length > 0 || (await mayLoseRows(context.files, regraded, paths, table));
   const backup = await writeRecorded(context, guard, {
     path: output,
     table,
     record: format === 'json' ? undefined : record,
-    needsBackup: lost.length > 0 || (await deservesLook(context.files, regraded, paths, table)),
+    needsBackup,
   });
   if (backup === undefined) {
     return undefined;
@@ -71,8 +72,8 @@ function formatTable(
   }
 }
 
-/** Whether the old file should get a visible backup, although no typed cell is known to be lost. */
-async function deservesLook(
+/** Whether the old file has rows that the instructor may miss, even if no typed cell is lost. */
+async function mayLoseRows(
   files: Files,
   { replaced, hasDoubts }: Regraded,
   { output, overrides, format }: OutputPaths,

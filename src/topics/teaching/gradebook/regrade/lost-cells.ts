@@ -32,7 +32,8 @@ export async function lostCells(
   const typedRows = before.matches
     .map((matched) => {
       const isAdded = knowsWrittenRows && matched.row.baseline === undefined;
-      const cells = [...editableCells(matched, before), ...typedFixedCells(matched.row, isAdded)];
+      const fixed = typedFixedCells(matched.row, { isAdded });
+      const cells = [...editableCells(matched, before), ...fixed];
       return { matched, cells: cells.filter(({ text }) => text !== '') };
     })
     .filter(({ cells }) => cells.length > 0);
@@ -71,8 +72,14 @@ function fixedCells({ identifier, name, maximum, time }: EarlierRow): readonly C
   ];
 }
 
-/** Without a record, nothing says whether a name, an identifier or a number was typed. */
-function typedFixedCells(row: EarlierRow, isAdded: boolean): readonly Cell[] {
+/**
+ * Returns the fixed cells that the instructor has changed, which in an added row are all of them.
+ * Without a record, nothing says whether a name, an identifier or a number was typed.
+ */
+function typedFixedCells(
+  row: EarlierRow,
+  { isAdded }: { readonly isAdded: boolean },
+): readonly Cell[] {
   const recordedMaximum = row.baseline?.entries.get(TOTAL)?.basis.maximum;
   const written: Readonly<Record<string, string | undefined>> = {
     [HEADERS.identifier]: row.recordedKey?.identifier,
@@ -87,7 +94,10 @@ function typedFixedCells(row: EarlierRow, isAdded: boolean): readonly Cell[] {
   });
 }
 
-/** A score must still be an edit, but a comment may have become equal to the computed one. */
+/**
+ * Returns the cells of a new row in which a typed cell can survive. A score must still be an edit,
+ * but a comment may have become equal to the computed one.
+ */
 function remainingCells(matched: MatchedRow, table: MatchedTable): readonly Cell[] {
   const comment = { title: HEADERS.comment, text: matched.row.comment, isEditable: true };
   return [...editableCells(matched, table), comment, ...fixedCells(matched.row)];
@@ -97,7 +107,7 @@ function isSameCell(first: Cell, second: Cell): boolean {
   return isSameText(first.title, second.title) && isSameText(first.text, second.text);
 }
 
-/** A spreadsheet reformats numbers and drops leading zeros, and HTML changes white space. */
+/** Compares two texts, ignoring what saving changes: number formats, leading zeros and spaces. */
 function isSameText(first: string, second: string): boolean {
   const essence = (text: string): string | number =>
     pointsIn(text) ??

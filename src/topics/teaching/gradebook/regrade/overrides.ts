@@ -62,7 +62,7 @@ function withEdits(
   return { ...student, grades, override };
 }
 
-/** Only the edits must fit the assignment, whose parts and points may have changed. */
+/** Rejects edits that do not fit the assignment, whose parts and points may have changed. */
 function editFault({ row, edits }: MatchedRow, assignment: Assignment): Invalid | undefined {
   const maxima = new Map(assignment.parts.map(({ name, points }) => [name, points]));
   const orphan = [...edits.parts.keys()].find((name) => !maxima.has(name));
@@ -90,7 +90,7 @@ function editFault({ row, edits }: MatchedRow, assignment: Assignment): Invalid 
   return undefined;
 }
 
-/** A row without a student may only disappear if none of its scores or comments was typed. */
+/** Rejects a row without a student if dropping it would lose a typed score or comment. */
 function unmatchedRowFault(matched: MatchedRow, { students }: Gradebook): Invalid | undefined {
   const { row, reassignedTo } = matched;
   const scores = [row.total, ...row.parts.values()];
