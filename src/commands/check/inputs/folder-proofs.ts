@@ -66,7 +66,7 @@ export async function proofsToWatch(
   return found.flat();
 }
 
-/** A file that may be a proof but cannot be read is left to the checker, which reports that. */
+/** Whether a file goes to the checker, which also reports a likely proof that is unreadable. */
 function isChecked(file: FolderFile, { isGate }: InputPolicy): boolean {
   return isGate ? mayBeProof(file) && file.backupOf === undefined : hasCheckedExtension(file);
 }

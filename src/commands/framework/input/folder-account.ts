@@ -164,7 +164,7 @@ function hasPlainTextExtension(path: string): boolean {
   return PLAIN_TEXT_EXTENSIONS.includes(extname(path).toLowerCase());
 }
 
-/** In plain text, whatever is above the header is a title. Elsewhere, it is a document. */
+/** Whether text above a proof's header is only its title, and not a document that quotes it. */
 function mayHaveTitle(path: string): boolean {
   return hasPlainTextExtension(path) || extname(path) === '';
 }
