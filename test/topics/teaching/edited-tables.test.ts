@@ -149,6 +149,18 @@ describe('the columns', () => {
     expect(rowsOf(text('g.csv'))[0]).toHaveLength(8);
   });
 
+  test.each(['yes', '1'])('keep "%s" under Bonus when the part bonus is added', async (cell) => {
+    const files = await edited((rows) => rows.map((row, i) => [...row, i ? cell : 'Bonus']));
+    const parts = [...PARTS, { ...PARTS[0], name: 'bonus' }];
+    const assignment = JSON.stringify({ ...JSON.parse(CLASS['hw.json']), parts });
+
+    for (const given of [files, withoutRecord(files)]) {
+      const { totals, text } = await graded({ ...given, 'hw.json': assignment }, IN_PLACE);
+      expect(totals).toEqual([4, 0]);
+      expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual(['Bonus', cell, cell]);
+    }
+  });
+
   test.each([PLAIN, IN_PLACE])('must not hide edits under a new title after "%s"', async (line) => {
     const rename = (rows: Rows) => rows.with(0, rows[0]!.with(6, 'Exercise 1'));
     const files = await edited((rows) => rename(typing({ proof: '3' })(rows)), CLASS, line);

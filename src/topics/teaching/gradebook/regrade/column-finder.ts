@@ -20,9 +20,14 @@ export class ColumnFinder {
     this.titles = Array.from({ length }, (_, index) => (header ? cellOf(header, index) : ''));
 
     const standard = [...new Set([...Object.values(HEADERS), ...parts, COMPUTED_COLUMN])];
-    this.#candidates = new Map(
-      standard.map((title) => [title, columnsTitled(title, this.titles, standard)]),
-    );
+    const [computedColumn = length] = columnsTitled(COMPUTED_COLUMN, this.titles, standard);
+    const candidatesFor = (title: string): readonly number[] => {
+      // Added columns follow the `Computed` column, so a "Bonus" there is not a new part "bonus".
+      const isAdded = (column: number): boolean =>
+        parts.includes(title) && column > computedColumn && this.titles[column] !== title;
+      return columnsTitled(title, this.titles, standard).filter((column) => !isAdded(column));
+    };
+    this.#candidates = new Map(standard.map((title) => [title, candidatesFor(title)]));
   }
 
   /**
