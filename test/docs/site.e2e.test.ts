@@ -30,7 +30,7 @@ test('the site has no broken links or anchors', () => {
 
 test('the library reference links to the manual’s pages, not to their sources', () => {
   const links = linksOf(readFileSync(`${DIST}api/index.html`, 'utf8'));
-  expect(links).toContain('../docs/install.html');
+  expect(links).toContain('../docs/install.html#as-a-dependency');
   expect(links.filter((it) => it.includes('.md') || !leadsSomewhere(it, 'api/index.html'))).toEqual(
     [],
   );
@@ -197,17 +197,17 @@ test('a tutorial command can be copied, and opens in the playground', async (con
   const permissions = ['clipboard-read', 'clipboard-write'];
   const { page } = await chromium.visit(`${site.home}docs/general-proofs`, { permissions });
   await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
-  const block = page.locator('.language-console', { hasText: 'link.no-witness' }).first();
+  const block = page.locator('.language-console', { hasText: 'check own.chain' }).first();
   await block.locator('button.copy').click();
   await block.locator('.copied').waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    'sameview check mine.proof | head -12',
+    'sameview check own.chain',
   );
   const [playground] = await Promise.all([
     page.waitForEvent('popup'),
     block.locator('+ .try-it a').click(),
   ]);
-  await playground.locator('.result', { hasText: 'mine.proof:16:7' }).waitFor();
+  await playground.locator('.result', { hasText: 'They do not form a chain' }).waitFor();
   await playground.getByRole('link', { name: 'Docs' }).click();
   await playground.waitForURL(`${site.home}docs/`);
 });
