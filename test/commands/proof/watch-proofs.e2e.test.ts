@@ -1,4 +1,4 @@
-import { readFileSync, renameSync, rmSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
@@ -7,6 +7,7 @@ import { Interrupted } from '../../../src/commands/framework/host/context.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
+import { posixTest } from '../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -60,6 +61,16 @@ test('check --watch ignores the other files in a folder, but notices a removed p
 
   rmSync(removed);
   await expect.poll(() => output.stderr).toContain('running again');
+});
+
+posixTest('check --watch notices that a link to a checked proof has become a proof', async () => {
+  write('a.chain', VALID);
+  const link = join(folder, 'latest.chain');
+  symlinkSync('a.chain', link);
+  const output = await watching('check', folder);
+
+  renameSync(write('latest.new', WRONG), link);
+  await expect.poll(() => output.stdout).toContain('rejected');
 });
 
 test('draw --watch writes its figure again', async () => {

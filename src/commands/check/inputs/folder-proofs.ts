@@ -48,8 +48,8 @@ export async function listFolder(
 }
 
 /**
- * Returns the files that `check` takes from the folders among its operands, and the folders that
- * it cannot read. It opens no file, so `--watch` can call it all the time.
+ * Returns the files that `check` takes from the folders among its operands, where they lead, and
+ * the folders that it cannot read. It opens no file, so `--watch` can call it all the time.
  */
 export async function proofsToWatch(
   files: Files,
@@ -60,7 +60,9 @@ export async function proofsToWatch(
     if (await isFolder(files, operand)) {
       const contents = await walkFolder(files, operand, isHidden);
       const proofs = contents.files.filter(hasCheckedExtension);
-      found.push([...proofs, ...contents.unreadableFolders].map(({ path }) => path));
+      // A run never reads a second path to a proof, so only this shows that such a link changed.
+      found.push(proofs.flatMap(({ path, realPath }) => [path, realPath]));
+      found.push(contents.unreadableFolders.map(({ path }) => path));
     }
   }
   return found.flat();
