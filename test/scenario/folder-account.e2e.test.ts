@@ -1,7 +1,8 @@
 import { mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { DiskFiles } from '../../src/app/cli/files/disk-files.js';
 import { sameview } from '../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../folder.js';
 import { draws, law, posixTest, premise } from '../law.js';
@@ -173,6 +174,25 @@ test('a backup fails only if it has an expectation and its original is not cover
 test("a proof in one of Git's own files is not unchecked", async () => {
   write('a.chain', ACCEPTED);
   write('.git/COMMIT_EDITMSG', `Add a proof\n\n${PROOF.replace(/^(?=.)/gm, '+')}`);
+  expect(await account()).toEqual({ unchecked: [], skipped: [] });
+});
+
+test("Git's own files are not searched for proofs", async () => {
+  write('a.chain', ACCEPTED);
+  const notes = write('notes.md', 'notes');
+  const object = write('.git/objects/ab/cdef', 'data');
+  const read = vi.spyOn(DiskFiles.prototype, 'read');
+  onTestFinished(() => read.mockRestore());
+
+  await account();
+  const paths = read.mock.calls.map(([path]) => path);
+  expect(paths).toContain(notes);
+  expect(paths).not.toContain(object);
+});
+
+posixTest('a link to a proof that is a scenario is not unchecked', async () => {
+  write('a.chain', ACCEPTED);
+  symlinkSync('a.chain', join(folder, 'answer.json'));
   expect(await account()).toEqual({ unchecked: [], skipped: [] });
 });
 
