@@ -156,6 +156,12 @@ test.each([
   },
 );
 
+test('an unfinished chain from all 1 is told how to see what it lacks', async () => {
+  const stdin = textOf(MODEL, LINES.slice(0, 4));
+  const { stdout } = await sameview('verify - --json', { stdin });
+  expect(stdout).toMatch(/"hint": "to see what the chain lacks, run .*sameview check/);
+});
+
 test('--all never asks a chain from all 1 to end at all 1', async () => {
   const stdin = textOf(MODEL, LINES.slice(0, 4));
   const { stdout } = await sameview('check - --claim bound --all', { stdin });
