@@ -161,6 +161,34 @@ describe('the columns', () => {
     }
   });
 
+  test.each([
+    [PLAIN, 7],
+    [IN_PLACE, 2],
+    [IN_PLACE, 7],
+  ])('keep Bonus apart from a new part bonus after "%s", at index %i', async (line, index) => {
+    const insert = (rows: Rows) => rows.map((row, i) => row.toSpliced(index, 0, i ? '1' : 'Bonus'));
+    const files = await edited(insert, CLASS, line);
+    const parts = [...PARTS, { ...PARTS[0], name: 'bonus' }];
+    const assignment = JSON.stringify({ ...JSON.parse(CLASS['hw.json']), parts });
+
+    const { totals, text } = await graded({ ...files, 'hw.json': assignment }, IN_PLACE);
+    expect(totals).toEqual([4, 0]);
+    expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual(['Bonus', '1', '1']);
+  });
+
+  test.each(['Grade', 'Identifier'])(
+    'may lack %s, and end with it in lower case',
+    async (title) => {
+      const added = [title.toLowerCase(), 'A', 'F'];
+      const change = (rows: Rows) =>
+        rows.map((row, i) => [...row.toSpliced(rows[0]!.indexOf(title), 1), added[i]!]);
+
+      const { totals, text } = await graded(await edited(change), IN_PLACE);
+      expect(totals).toEqual([4, 0]);
+      expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual(added);
+    },
+  );
+
   test.each([PLAIN, IN_PLACE])('must not hide edits under a new title after "%s"', async (line) => {
     const rename = (rows: Rows) => rows.with(0, rows[0]!.with(6, 'Exercise 1'));
     const files = await edited((rows) => rename(typing({ proof: '3' })(rows)), CLASS, line);

@@ -13,7 +13,13 @@ export class ColumnFinder {
   /** The standard titles in the order in which they are written, with their possible columns. */
   readonly #candidates: ReadonlyMap<string, readonly number[]>;
 
-  constructor(header: SavedRow | undefined, rows: readonly SavedRow[], parts: readonly string[]) {
+  /** @param newParts the parts for which `grade` is known to have written no column */
+  constructor(
+    header: SavedRow | undefined,
+    rows: readonly SavedRow[],
+    parts: readonly string[],
+    newParts: readonly string[],
+  ) {
     // A row that was typed in an editor may be longer than the header, and must not lose cells.
     const widths = rows.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1);
     const length = Math.max(header?.cells.length ?? 0, ...widths);
@@ -22,9 +28,12 @@ export class ColumnFinder {
     const standard = [...new Set([...Object.values(HEADERS), ...parts, COMPUTED_COLUMN])];
     const [computedColumn = length] = columnsTitled(COMPUTED_COLUMN, this.titles, standard);
     const candidatesFor = (title: string): readonly number[] => {
-      // Added columns follow the `Computed` column, so a "Bonus" there is not a new part "bonus".
+      // Added columns follow the `Computed` column, but a table cannot be read without its names.
+      const followsComputed = (column: number): boolean =>
+        column > computedColumn && title !== HEADERS.name;
+      // An instructor's "Bonus" is not the column of a new part "bonus", wherever it is.
       const isAdded = (column: number): boolean =>
-        parts.includes(title) && column > computedColumn && this.titles[column] !== title;
+        this.titles[column] !== title && (newParts.includes(title) || followsComputed(column));
       return columnsTitled(title, this.titles, standard).filter((column) => !isAdded(column));
     };
     this.#candidates = new Map(standard.map((title) => [title, candidatesFor(title)]));

@@ -32,7 +32,8 @@ export function standardColumns(
   { assignment, students }: Gradebook,
 ): TableColumns {
   const parts = new Set([...(record?.parts ?? []), ...assignment.parts.map(({ name }) => name)]);
-  const finder = new ColumnFinder(header, rows, [...parts]);
+  const newParts = record ? [...parts].filter((part) => !record.parts.includes(part)) : [];
+  const finder = new ColumnFinder(header, rows, [...parts], newParts);
   const chosen = new Map<string, number>();
   const choose = (title: string, isAsWritten: (cell: string, row: SavedRow) => boolean): void => {
     const agreement = (column: number): number =>
