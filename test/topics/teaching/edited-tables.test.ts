@@ -196,6 +196,21 @@ describe('the columns', () => {
     expect((await graded(await edited(rename, CLASS, line), IN_PLACE)).totals).toEqual([4, 0]);
   });
 
+  test('may lack a part whose zeros an added column shares', async () => {
+    const course = { ...CLASS, 'r.csv': `${CLASS['r.csv']}Cleo Park,3,cleo\n` };
+    const lateDays = ['Late days', '1', '0', '0'];
+    const change = (rows: Rows) => rows.map((row, i) => [...row.toSpliced(6, 1), lateDays[i]!]);
+    expect((await graded(await edited(change, course), IN_PLACE)).totals).toEqual([4, 0, 0]);
+  });
+
+  test('must not hide edits in a column that was both renamed and moved', async () => {
+    const course = { ...CLASS, 'r.csv': `${CLASS['r.csv']}Cleo Park,3,cleo\n` };
+    const scores = ['Exercise 1', '4', '3', '0'];
+    const change = (rows: Rows) => rows.map((row, i) => [...row.toSpliced(6, 1), scores[i]!]);
+    const { stderr } = await graded(await edited(change, course), IN_PLACE);
+    expect(stderr).toMatch(/"proof" is missing, and "Exercise 1"/);
+  });
+
   test('may lack a part, even if an added column has numbers', async () => {
     const change = (rows: Rows) =>
       rows.map((row, i) => [...row.toSpliced(6, 1), i ? '1' : 'Bonus']);

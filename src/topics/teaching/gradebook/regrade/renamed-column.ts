@@ -40,9 +40,13 @@ function firstEditIfRenamed(
     const computed = row.baseline?.parts.get(part);
     return computed ? [{ row, computed, text: row.ownCells[ownIndex] ?? '' }] : [];
   });
-  const unchanged = cells.filter(({ text, computed }) => pointsIn(text) === computed.points);
+  const isMostlyUnchanged = (sample: typeof cells): boolean =>
+    sample.filter(({ text, computed }) => pointsIn(text) === computed.points).length >
+    sample.length / 2;
+  // Zeros and empty cells are just as common in an unrelated column, such as "Late days".
+  const withPoints = cells.filter(({ computed }) => (computed.points ?? 0) > 0);
 
-  const hasItsScores = unchanged.length > cells.length / 2;
+  const hasItsScores = isMostlyUnchanged(cells) && isMostlyUnchanged(withPoints);
   const isRenamed = hasItsScores || isAmongParts(table, table.ownIndices[ownIndex] ?? -1);
   const edited = cells.find(({ text, computed }) => editedPoints(text, computed) !== undefined);
   return isRenamed ? edited?.row : undefined;
