@@ -43,7 +43,9 @@ export function tikzColumn(parts: readonly Figure[], options: TikzOptions): stri
   const length = (units: number): string => `${decimal(units * UNIT * scale)}pt`;
   const [first, ...others] = parts.map((it) => pictureOf(it, options));
   const { width, height } = parts[0]!;
-  const narrowed = within === undefined ? '' : `\\ifdim\\hsize>${within}\\hsize=${within}\\fi`;
+  // Without \relax, TeX would compare \hsize before it has assigned the figure's width to it.
+  const narrowed =
+    within === undefined ? '' : `\\relax\\ifdim\\hsize>${within}\\hsize=${within}\\fi`;
   return fragment([
     // Without \relax, TeX would test the mode before it has started a table cell.
     '\\relax\\ifnum\\ifhmode\\ifinner1\\else0\\fi\\else\\ifmmode1\\else0\\fi\\fi=1',
