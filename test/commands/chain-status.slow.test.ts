@@ -63,7 +63,7 @@ describe.each(FILES)('a chain with the status %s, %j', (status, body) => {
     // SARIF and JUnit have these words in their own vocabulary.
     const output = (stdout + stderr).replace(/"(?:help|short|full)\w*": \{[^}]*\}/g, '');
     // A question says what to write for a link without a witness, whether or not it has one.
-    expect(statusIn(output.replace(/if\s+the\s+link\s+has\s+no\s+witness/, ''))).toBe(status);
+    expect(statusIn(output.replace(/If\s+a\s+link\s+has\s+no\s+witness/, ''))).toBe(status);
     if (status !== 'proof') expect(output).not.toMatch(/no algorithm solves/i);
   });
 
