@@ -211,6 +211,19 @@ describe('the columns', () => {
     expect(stderr).toMatch(/"proof" is missing, and "Exercise 1"/);
   });
 
+  test.each([PLAIN, IN_PLACE])('may lack a part and the comments after "%s"', async (line) => {
+    const change = (rows: Rows) =>
+      rows.map((row, i) => [i ? `${i}` : 'No.', ...row.toSpliced(5, 2)]);
+    expect((await graded(await edited(change, CLASS, line), IN_PLACE)).totals).toEqual([4, 0]);
+  });
+
+  test('may have an added column next to a renamed part without edits', async () => {
+    const titles = ['Late days', 'Exercise 1'];
+    const change = (rows: Rows) =>
+      rows.map((row, i) => (i ? row.toSpliced(6, 0, '1') : row.toSpliced(6, 1, ...titles)));
+    expect((await graded(await edited(change), IN_PLACE)).totals).toEqual([4, 0]);
+  });
+
   test('may lack a part, even if an added column has numbers', async () => {
     const change = (rows: Rows) =>
       rows.map((row, i) => [...row.toSpliced(6, 1), i ? '1' : 'Bonus']);

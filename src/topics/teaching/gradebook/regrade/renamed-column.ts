@@ -4,6 +4,7 @@ import { rowFault } from '../../class/table.js';
 import type { Assignment } from '../../grading/assignment.js';
 import { pointsIn } from '../../points.js';
 import { COMPUTED_COLUMN, HEADERS } from '../grade-table.js';
+import type { ComputedScore } from './computed-cell.js';
 import type { EarlierRow, EarlierTable } from './earlier-table.js';
 import { editedPoints } from './row-edits.js';
 
@@ -18,8 +19,10 @@ export function renamedColumnFault(
   const missing = parts.map(({ name }) => name).filter((name) => !table.partColumns.includes(name));
 
   for (const part of missing) {
-    for (const [ownIndex, title] of table.ownColumns.entries()) {
-      const row = firstEditIfRenamed(table, part, ownIndex);
+    for (const { title, cells } of possibleColumnsOf(part, table)) {
+      const row = cells.find(
+        ({ text, computed }) => editedPoints(text, computed) !== undefined,
+      )?.row;
       if (row !== undefined) {
         const message = `the column ${quote(part)} is missing, and ${quote(title)} has its edits`;
         const hint = `rename it back to ${quote(part)}, or add an empty column with that title`;
@@ -30,31 +33,44 @@ export function renamedColumnFault(
   return undefined;
 }
 
-/** If an added column is in the place of a part or has its scores, returns the first edited row. */
-function firstEditIfRenamed(
-  table: EarlierTable,
-  part: string,
-  ownIndex: number,
-): EarlierRow | undefined {
-  const cells = table.rows.flatMap((row) => {
-    const computed = row.baseline?.parts.get(part);
-    return computed ? [{ row, computed, text: row.ownCells[ownIndex] ?? '' }] : [];
-  });
+/** An added column, with each cell next to what was computed for a missing part. */
+interface ComparedColumn {
+  readonly title: string;
+  readonly index: number;
+  readonly cells: readonly { row: EarlierRow; computed: ComputedScore; text: string }[];
+}
+
+/** Returns the added columns that may be a missing part's, by their scores or their place. */
+function possibleColumnsOf(part: string, table: EarlierTable): readonly ComparedColumn[] {
+  const columns = table.ownIndices.map((index, ownIndex) => ({
+    title: table.ownColumns[ownIndex] ?? '',
+    index,
+    cells: table.rows.flatMap((row) => {
+      const computed = row.baseline?.parts.get(part);
+      return computed ? [{ row, computed, text: row.ownCells[ownIndex] ?? '' }] : [];
+    }),
+  }));
+
+  const inPlace = columns.filter(({ index }) => isAmongParts(table, index));
+  const withScores = columns.filter(hasComputedScores);
+  // If the part's column is recognisable in its place, then its neighbours are unrelated.
+  return inPlace.some(hasComputedScores) ? withScores : [...inPlace, ...withScores];
+}
+
+function hasComputedScores({ cells }: ComparedColumn): boolean {
   const isMostlyUnchanged = (sample: typeof cells): boolean =>
     sample.filter(({ text, computed }) => pointsIn(text) === computed.points).length >
     sample.length / 2;
   // Zeros and empty cells are just as common in an unrelated column, such as "Late days".
   const withPoints = cells.filter(({ computed }) => (computed.points ?? 0) > 0);
-
-  const hasItsScores = isMostlyUnchanged(cells) && isMostlyUnchanged(withPoints);
-  const isRenamed = hasItsScores || isAmongParts(table, table.ownIndices[ownIndex] ?? -1);
-  const edited = cells.find(({ text, computed }) => editedPoints(text, computed) !== undefined);
-  return isRenamed ? edited?.row : undefined;
+  return isMostlyUnchanged(cells) && isMostlyUnchanged(withPoints);
 }
 
 /** Added columns are written after the `Computed` column, and a plain table ends with its parts. */
 function isAmongParts({ headers, rows }: EarlierTable, column: number): boolean {
-  const first = headers.indexOf(HEADERS.comment) + 1;
+  // The parts follow the comments, or the last standard column that the instructor has left.
+  const preceding = Object.values(HEADERS).findLast((title) => headers.includes(title));
+  const first = headers.indexOf(preceding ?? HEADERS.name) + 1;
   const count = rows.find(({ baseline }) => baseline)?.baseline?.parts.size ?? 0;
   const end = headers.includes(COMPUTED_COLUMN) ? headers.indexOf(COMPUTED_COLUMN) : first + count;
   return first <= column && column < end;
