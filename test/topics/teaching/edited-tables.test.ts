@@ -224,6 +224,16 @@ describe('the columns', () => {
     expect((await graded(await edited(change), IN_PLACE)).totals).toEqual([4, 0]);
   });
 
+  test('of a plain table may rename Grade, and end with an added GRADE', async () => {
+    const added = ['GRADE', '1', '3'];
+    const change = (rows: Rows) =>
+      rows.with(0, rows[0]!.with(2, 'Points')).map((row, i) => [...row, added[i]!]);
+
+    const { totals, text } = await graded(await edited(change, CLASS, PLAIN), IN_PLACE);
+    expect(totals).toEqual([4, 0]);
+    expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual(added);
+  });
+
   test('may lack a part, even if an added column has numbers', async () => {
     const change = (rows: Rows) =>
       rows.map((row, i) => [...row.toSpliced(6, 1), i ? '1' : 'Bonus']);

@@ -26,14 +26,20 @@ export class ColumnFinder {
     this.titles = Array.from({ length }, (_, index) => (header ? cellOf(header, index) : ''));
 
     const standard = [...new Set([...Object.values(HEADERS), ...parts, COMPUTED_COLUMN])];
-    const [computedColumn = length] = columnsTitled(COMPUTED_COLUMN, this.titles, standard);
+    const [computedColumn] = columnsTitled(COMPUTED_COLUMN, this.titles, standard);
+    const partColumns = parts
+      .filter((part) => !newParts.includes(part))
+      .flatMap((part) => columnsTitled(part, this.titles, standard));
+    // A plain table ends with its parts.
+    const lastWritten =
+      computedColumn ?? (partColumns.length > 0 ? Math.max(...partColumns) : length);
     const candidatesFor = (title: string): readonly number[] => {
-      // Added columns follow the `Computed` column, but a table cannot be read without its names.
-      const followsComputed = (column: number): boolean =>
-        column > computedColumn && title !== HEADERS.name;
+      // Added columns follow the written ones, but a table cannot be read without its names.
+      const followsWritten = (column: number): boolean =>
+        column > lastWritten && title !== HEADERS.name;
       // An instructor's "Bonus" is not the column of a new part "bonus", wherever it is.
       const isAdded = (column: number): boolean =>
-        this.titles[column] !== title && (newParts.includes(title) || followsComputed(column));
+        this.titles[column] !== title && (newParts.includes(title) || followsWritten(column));
       return columnsTitled(title, this.titles, standard).filter((column) => !isAdded(column));
     };
     this.#candidates = new Map(standard.map((title) => [title, candidatesFor(title)]));
