@@ -234,6 +234,17 @@ describe('the columns', () => {
     expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual(added);
   });
 
+  test('keep Bonus apart from a new part bonus in a table without a record', async () => {
+    const insert = (rows: Rows) => rows.map((row, i) => row.toSpliced(7, 0, i ? '1' : 'Bonus'));
+    const files = withoutRecord(await edited(insert));
+    const parts = [...PARTS, { ...PARTS[0], name: 'bonus' }];
+    const assignment = JSON.stringify({ ...JSON.parse(CLASS['hw.json']), parts });
+
+    const { totals, text } = await graded({ ...files, 'hw.json': assignment }, IN_PLACE);
+    expect(totals).toEqual([4, 0]);
+    expect(rowsOf(text('g.csv')).map((row) => row.at(-1))).toEqual(['Bonus', '1', '1']);
+  });
+
   test('may lack a part, even if an added column has numbers', async () => {
     const change = (rows: Rows) =>
       rows.map((row, i) => [...row.toSpliced(6, 1), i ? '1' : 'Bonus']);

@@ -32,7 +32,8 @@ export function standardColumns(
   { assignment, students }: Gradebook,
 ): TableColumns {
   const parts = new Set([...(record?.parts ?? []), ...assignment.parts.map(({ name }) => name)]);
-  const newParts = record ? [...parts].filter((part) => !record.parts.includes(part)) : [];
+  const oldParts = record?.parts ?? writtenParts([...parts], header, rows);
+  const newParts = [...parts].filter((part) => !oldParts.includes(part));
   const finder = new ColumnFinder(header, rows, [...parts], newParts);
   const chosen = new Map<string, number>();
   const choose = (title: string, isAsWritten: (cell: string, row: SavedRow) => boolean): void => {
@@ -68,6 +69,20 @@ export function standardColumns(
     (title, column) => byColumn.get(column) ?? (chosen.has(title) ? '' : title),
   );
   return { titles, headers, ambiguous };
+}
+
+/**
+ * Returns the parts for which a table without a record may have been written. If the exact titles
+ * account for all the scores in a `Computed` cell, the other parts are new.
+ */
+function writtenParts(
+  parts: readonly string[],
+  header: SavedRow | undefined,
+  rows: readonly SavedRow[],
+): readonly string[] {
+  const titled = parts.filter((part) => header?.cells.includes(part));
+  const computed = rows[0]?.cells.map(parseComputedCell).find((cell) => cell !== undefined);
+  return computed?.parts.length === titled.length ? titled : parts;
 }
 
 /** The cell of an answer that needs review is empty. */
