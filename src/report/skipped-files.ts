@@ -4,7 +4,7 @@ import { visible } from '../support/text/escape.js';
 import { list } from '../support/text/list.js';
 import type { Answer, SkippedProof } from './answer.js';
 
-/** A file or folder that a command has passed over. */
+/** A file or folder that a command has skipped. */
 export interface SkippedFile {
   readonly file: string;
   readonly reason: keyof typeof REASONS;

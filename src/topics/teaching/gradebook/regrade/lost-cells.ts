@@ -62,7 +62,7 @@ function editableCells({ row, edits }: MatchedRow, { ownColumns }: MatchedTable)
   return cells.map(([title, value = '']) => ({ title, text: `${value}`, isEditable: true }));
 }
 
-/** The cells that every run writes anew. */
+/** The cells that every run writes again. */
 function fixedCells({ identifier, name, maximum, time }: EarlierRow): readonly Cell[] {
   return [
     { title: HEADERS.identifier, text: identifier, isEditable: false },
