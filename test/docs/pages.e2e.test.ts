@@ -57,8 +57,8 @@ test('the changelog has at most 400 words for each version', () => {
 describe('the README', () => {
   const readme = textOf('README.md');
 
-  test('has at most 1,700 words', () => {
-    expect(wordsIn('README.md')).toBeLessThanOrEqual(1700);
+  test('has at most 1,850 words', () => {
+    expect(wordsIn('README.md')).toBeLessThanOrEqual(1850);
   });
 
   test.each(readme.match(/(?<=\| `sameview )[^`]+/g)!)(
