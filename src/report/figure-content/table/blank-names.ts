@@ -1,4 +1,5 @@
 import type { Definition } from '../../../model/notation/definitions.js';
+import { formatNamed } from '../../../model/notation/notation.js';
 import { nameIn, textbookNameIn } from '../../../model/notation/parse.js';
 import { formatName, formatPattern, type NamePattern } from '../../../model/notation/pattern.js';
 import { textbookDefinitions } from '../../../proof/levels/textbook-names.js';
@@ -14,7 +15,7 @@ import type { PlannedStep, TableOptions } from './planned-row.js';
  * otherwise which execution the key expects. The text is empty if there is no such title.
  */
 export function blankDefinitions(
-  steps: readonly Pick<PlannedStep, 'index' | 'name' | 'askedName'>[],
+  steps: readonly Pick<PlannedStep, 'index' | 'name' | 'askedName' | 'execution'>[],
   scope: NameScope,
   options: TableOptions,
 ): string {
@@ -23,16 +24,14 @@ export function blankDefinitions(
     return '';
   }
 
-  const titles = steps
+  const blanks = steps
     .filter(({ index }) => blankIndices?.has(index))
-    .map(({ name = '', askedName = name }) => askedName)
-    .filter((title) => isDefinedName(title, scope));
-  const equations = definitionsBehind(titles, scope).map(
-    ({ name, body }) => `${formatName(name)} = ${formatPattern(body)}`,
-  );
+    .map(({ name = '', askedName = name, execution }) => ({ title: askedName, execution }))
+    .filter(({ title }) => isDefinedName(title, scope));
+  const equations = equationsFor(blanks, scope);
 
   const usesTextbook = !redefinesTextbookNames(scope.definitions);
-  const allText = [...titles, ...equations].join(' ');
+  const allText = [...blanks.map(({ title }) => title), ...equations].join(' ');
   const textbook = usesTextbook ? textbookDefinitions(allText, scope.model, names) : [];
   if (equations.length === 0) {
     return textbook.join(' ');
@@ -52,9 +51,31 @@ export function isDefinedName(title: string, { definitions }: NameScope): boolea
   return name !== undefined && definitions?.isOwn(name) === true;
 }
 
-/** Returns the author's definitions of these titles and of the names that those use, in order. */
-function definitionsBehind(titles: readonly string[], scope: NameScope): readonly Definition[] {
-  const used = titles.flatMap((title) => nameIn(title) ?? []);
+/**
+ * Returns the equations that define the author's names among these blanks. They leave out their
+ * conditions, so a name that is defined by cases is equated with its execution instead.
+ */
+function equationsFor(
+  blanks: readonly (Pick<PlannedStep, 'execution'> & { readonly title: string })[],
+  scope: NameScope,
+): readonly string[] {
+  const equations = blanks.flatMap(({ title, execution }) => {
+    const needed = definitionsBehind(title, scope);
+    const hasCases = needed.some(
+      (one) =>
+        one.conditions.length > 0 &&
+        needed.some((other) => other !== one && mayCoincide(one.name, other.name)),
+    );
+    return hasCases
+      ? `${title} = ${formatNamed(execution, { first: scope.definitions?.first })}`
+      : needed.map(({ name, body }) => `${formatName(name)} = ${formatPattern(body)}`);
+  });
+  return [...new Set(equations)];
+}
+
+/** Returns the author's definitions of this title and of the names that those use, in order. */
+function definitionsBehind(title: string, scope: NameScope): readonly Definition[] {
+  const used = [nameIn(title) ?? []].flat();
   const needed: Definition[] = [];
 
   // A definition can only use the names that are defined before it.

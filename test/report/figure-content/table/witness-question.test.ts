@@ -143,3 +143,10 @@ test('a question on a part of a chain says so above its cells', async () => {
   const words = await wordsOf('-n 4 -f 2 --strip 2..11 --blank-witnesses --format svg');
   expect(words).toMatch(/part of a longer chain.*decides 0.*Beyond this task.*can look different/);
 });
+
+test('a name that is defined by cases gets only the case of its blank', async () => {
+  const cases = ['A_j := 000 p0@1:p1..p_j for j ≤ 1', 'A_j := 100 p0@1 for 2 ≤ j ≤ 2'];
+  const lines = ['sameview/chain 1', 'n=3 f=1', ...cases, '000', '~ A_1', '~ 000 p0@1', ''];
+  const words = await wordsOf(`'${write('cases.chain', lines.join('\n'))}' --blank-executions 1`);
+  expect(words.match(/Let .*?\.(?= )/g)).toEqual(['Let A_1 = 000 p0@1-p2.']);
+});
