@@ -58,8 +58,8 @@ Object.assign(window, { check, draw, generate, similar, view });`;
 test('Vite builds the example without a warning, and it passes in Chromium', async (context) => {
   write('page.ts', EXAMPLE.replace(/.*'vitest';/, RECORDER));
   write('index.html', '<!doctype html><script type="module" src="/page.ts"></script>');
-  const { stdout, stderr } = await run(`${ROOT}node_modules/.bin/vite`, 'build');
-  expect([stderr, /warn|\(!\)/i.test(stdout)]).toEqual(['', false]);
+  const output = await run(`${ROOT}node_modules/.bin/vite`, 'build', '--logLevel', 'warn');
+  expect(output).toEqual({ stdout: '', stderr: '' });
   // Vite warns from 500 kB on, and some of its versions join all the scripts that load at first.
   const scripts = readFileSync(join(project, 'dist/index.html'), 'utf8').match(/assets[^"]+/g)!;
   const sizes = scripts.map((it) => readFileSync(join(project, 'dist', it)).length);
