@@ -1,4 +1,4 @@
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
 
 /**
@@ -28,11 +28,12 @@ export const standIns = (files = STAND_INS): Plugin => ({
     onResolve({ filter: /^node:/ }, ({ path, importer }) => {
       const file = files[path] ?? (importer.includes('node_modules') && 'nothing.ts');
       if (!file) return { errors: [{ text: `${path} is not available in a browser` }] };
-      return { path: resolve('src/app/playground/node', file), namespace: 'node' };
+      // The path stays relative, because esbuild hashes it into the names of the output files.
+      return { path: file, namespace: 'node' };
     });
     onLoad({ filter: /./, namespace: 'node' }, ({ path }) => ({
-      contents: `module.exports = require(${JSON.stringify(path)})`,
-      resolveDir: dirname(path),
+      contents: `module.exports = require('./${path}')`,
+      resolveDir: resolve('src/app/playground/node'),
     }));
   },
 });
