@@ -18,7 +18,9 @@ import {
 } from '../../../topics/algorithms/algorithm/algorithm.js';
 import { type RunSetting, settingOf } from '../../../topics/algorithms/algorithm/setting.js';
 import type { Setting } from '../../../topics/algorithms/algorithm/setting-model.js';
+import { libraryRequest } from '../../../topics/algorithms/analyses/plan/library-request.js';
 import type {
+  Judgement,
   Proven,
   Refutation,
   Refuted,
@@ -55,6 +57,7 @@ import {
   runCommand,
 } from '../../../topics/algorithms/report/refute/reproduce.js';
 import { WAIVERS } from '../../../topics/algorithms/report/refute/side-effects.js';
+import { codeWarnings } from '../../../topics/algorithms/report/refute/tested-code.js';
 
 /** Options for `expectCorrect`. Only `n` and `f` are required. */
 export interface Expectation<State = unknown>
@@ -108,17 +111,18 @@ export interface Expectation<State = unknown>
  */
 export async function expectCorrect<State>(
   algorithm: AnyAlgorithm<State> | string | URL,
-  expectation: Expectation<State>,
+  options: Expectation<State>,
 ): Promise<void> {
+  const expectation = libraryRequest(options, OWN_OPTIONS);
   const subject =
     typeof algorithm === 'string' || algorithm instanceof URL ? String(algorithm) : algorithm;
   const { method, acceptUnproven = method === 'random', checks, python } = expectation;
   const result = (await runCheck(subject, expectation)) as Refutation | Replay;
-  if (result.kind === 'replayed' && result.violations.length === 0) return;
+  if (result.kind === 'replayed' && result.violations.length === 0) return warnAboutCode(result);
   const demands = { acceptUnproven, unconditional: expectation.unconditional ?? false };
   if ((result.kind === 'proven' || result.kind === 'not-found') && isSuccess(result, demands)) {
     if (result.kind === 'proven') warnIfConditional(result);
-    return;
+    return warnAboutCode(result);
   }
   const isTraced = result.kind === 'refuted' && result.sent !== undefined;
   const error = errorFor(result, expectation, (it) =>
@@ -128,6 +132,26 @@ export async function expectCorrect<State>(
   );
   Error.captureStackTrace(error, expectCorrect);
   throw error;
+}
+
+const OWN_OPTIONS = Object.keys({
+  limit: true,
+  seed: true,
+  acceptUnproven: true,
+  unconditional: true,
+  checks: true,
+  execution: true,
+  signal: true,
+  timeout: true,
+  memory: true,
+  python: true,
+} satisfies Record<Exclude<keyof Expectation, keyof Request>, true>);
+
+function warnAboutCode(result: Judgement | Replayed): void {
+  const warnings = codeWarnings(result);
+  if (warnings.length === 0) return;
+  const heading = `sameview: ${result.algorithm} passes, but may not be what its author meant.`;
+  console.warn([heading, ...warnings].join('\n'));
 }
 
 function warnIfConditional({ algorithm, assumptions = [] }: Proven): void {
@@ -162,7 +186,7 @@ async function runCheck(subject: Algorithm | string, expectation: Expectation): 
   if ('fault' in loaded) return loaded;
   const { algorithm } = loaded;
   if (typeof algorithm?.init !== 'function')
-    throw new TypeError(`not an algorithm: ${shapeFault(algorithm)}`);
+    throw new TypeError(`not an algorithm: ${shapeFault(algorithm, { needsName: false })}`);
   return performInThisThread(checks ? withChecks(algorithm, checks) : algorithm, job, limits);
 }
 

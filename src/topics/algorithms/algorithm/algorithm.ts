@@ -125,11 +125,12 @@ export type AnyAlgorithm<State = unknown> = Algorithm<State, unknown, any>;
 export const FUNCTIONS = ['rounds', 'init', 'send', 'receive', 'decide'] as const;
 
 /** Explains why an exported value is not an algorithm. Returns undefined if it is one. */
-export function shapeFault(candidate: unknown): string | undefined {
+export function shapeFault(candidate: unknown, { needsName = true } = {}): string | undefined {
   if (candidate === null || candidate === undefined) return `it is ${candidate}, not an object`;
   if (typeof candidate !== 'object') return `it is a ${typeof candidate}, not an object`;
   const fields: Partial<Readonly<Record<keyof Algorithm, unknown>>> = candidate;
-  if (typeof fields.name !== 'string') return 'it has no "name"';
+  const mayLackName = !needsName && fields.name === undefined;
+  if (typeof fields.name !== 'string' && !mayLackName) return 'it has no "name"';
   const missing = FUNCTIONS.find((name) => typeof fields[name] !== 'function');
   if (missing !== undefined) return `it has no function "${missing}"`;
   const wrong = (['early', 'usesCoin'] as const).find(

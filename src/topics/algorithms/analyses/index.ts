@@ -100,7 +100,7 @@ export type {
   TracedStep,
   TraceMarks,
 } from '../engine/runtime/simulator/trace.js';
-export type { TestedCode } from '../engine/runtime/tested-code.js';
+export type { CodeWarning, TestedCode } from '../engine/runtime/tested-code.js';
 export type { SearchExtent, SearchStop } from '../engine/search/extent.js';
 export type { EditCoverage, ForgedRound, ForgeryScope } from '../engine/search/forgeries/scope.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';

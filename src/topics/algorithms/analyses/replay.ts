@@ -32,12 +32,13 @@ import { confirmOutcomes } from '../engine/plain-runs/confirm.js';
 import { varyingFault } from '../engine/plain-runs/varying-fault.js';
 import { adapted } from '../engine/runtime/guarded.js';
 import { Instances } from '../engine/runtime/instances.js';
-import { moduleCodeOf } from '../engine/runtime/language.js';
+import { languageOf, moduleCodeOf } from '../engine/runtime/language.js';
 import type { Recorder } from '../engine/runtime/recorder.js';
 import { checkForgedMessages } from '../engine/runtime/simulator/forged-messages.js';
 import { Simulator } from '../engine/runtime/simulator/simulator.js';
 import { type TracedRound, trace } from '../engine/runtime/simulator/trace.js';
 import { runRecordingSent } from '../engine/runtime/simulator/watched.js';
+import type { TestedCode } from '../engine/runtime/tested-code.js';
 import { withInstances } from './plan/follow-plan.js';
 import { nextReading, withReading } from './plan/reading.js';
 import { decidesNumber } from './refute.js';
@@ -50,6 +51,8 @@ export interface Replayed {
   readonly algorithm: string;
   readonly model: Model;
   readonly problem: NamedProblem;
+  /** Where the algorithm comes from, if it was loaded from a file or package. */
+  readonly tested?: TestedCode;
   readonly outcome: Outcome;
   readonly violations: readonly Violation[];
   /** A result of `decide` that was ignored. */
@@ -145,7 +148,9 @@ export function* replayInSteps(
   // The violation may be due to a variable that differs between instances, such as a random key.
   const varying = isViolated ? yield* varyingFault(instances, result) : undefined;
   if (varying) return varying;
-  return result.kind === 'replayed' && ownRounds !== undefined ? { ...result, ownRounds } : result;
+  if (result.kind !== 'replayed') return result;
+  const { tested } = languageOf(its);
+  return { ...result, ...(tested && { tested }), ...(ownRounds !== undefined && { ownRounds }) };
 }
 
 /**

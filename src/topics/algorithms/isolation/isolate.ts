@@ -7,6 +7,7 @@ import { bundled } from '../algorithm/bundled/bundled.js';
 import type { Limits } from '../algorithm/limits.js';
 import { modelOf } from '../algorithm/setting-model.js';
 import { refutationJobs } from '../analyses/plan/follow-up.js';
+import { libraryRequest } from '../analyses/plan/library-request.js';
 import { withReading } from '../analyses/plan/reading.js';
 import type { Refutation } from '../analyses/plan/refutation.js';
 import type { Method, Request } from '../analyses/plan/request.js';
@@ -28,7 +29,7 @@ export async function refuteIsolated(
   request: Request,
   limits: Limits,
 ): Promise<Refutation> {
-  const jobs = refutationJobs(request);
+  const jobs = refutationJobs(libraryRequest(request));
   let job = jobs.next();
   while (!job.done) {
     const task = { reference, directory, job: job.value };

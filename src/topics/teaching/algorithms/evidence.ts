@@ -4,11 +4,13 @@
  * new kind of failure costs a review and not a student's points.
  */
 
+import { list } from '../../../support/text/list.js';
 import type { Assumption } from '../../algorithms/algorithm/assumption.js';
 import type { AlgorithmFault, Unjudged } from '../../algorithms/algorithm/fault.js';
 import type { Judgement, NotFound, Proven } from '../../algorithms/analyses/plan/refutation.js';
+import type { CodeWarning, TestedCode } from '../../algorithms/engine/runtime/tested-code.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
-import type { ReviewReason } from './review-reasons.js';
+import { REVIEW_REASONS, type ReviewReason } from './review-reasons.js';
 
 /** How one test of a student's program ended. `stopped` means that it was ended from outside. */
 export type TestRun =
@@ -45,12 +47,29 @@ export function evidenceOf(test: AlgorithmTest, run: TestRun, circumstances: Run
   }
 }
 
+/** Why the code that was tested may not be what the student meant. */
+export interface Doubt {
+  readonly cause: ReviewReason;
+  readonly warnings: readonly CodeWarning[];
+}
+
+/** The doubt, if any, that keeps a test with this status from being final. */
+export function doubtAbout(
+  status: Evidence['status'],
+  { ignored, rivals, pitfalls }: TestedCode,
+): Doubt | undefined {
+  if (ignored) return { cause: 'ignored', warnings: ignored };
+  if (status === 'wrong' && pitfalls) return { cause: 'style', warnings: pitfalls };
+  if (status !== 'right' || !rivals) return undefined;
+  const reason = `the file also defines ${list(rivals)}, which may be the answer`;
+  return { cause: 'which-file', warnings: [{ reason, hint: REVIEW_REASONS['which-file'].hint }] };
+}
+
 function isStudentsError(fault: AlgorithmFault, { isPython, isRepeated }: RunContext) {
   switch (fault.code) {
     case 'algorithm.size':
     case 'algorithm.rounds':
     case 'algorithm.decision':
-    case 'algorithm.async':
       return true;
     case 'algorithm.message':
       // Python may send any object, so it is sameview that could not copy this one.
@@ -82,6 +101,8 @@ function causeOf(fault: AlgorithmFault): ReviewReason {
       return 'rules';
     case 'algorithm.shape':
       return fault.isAboutForgeries ? 'rules' : 'interface';
+    case 'algorithm.async':
+      return 'style';
     case 'algorithm.unsigned':
     case 'algorithm.signature':
       return 'signatures';

@@ -28,6 +28,16 @@ export const REVIEW_REASONS = {
     action: 'add it and grade again, or set the points',
     hint: 'write "early = True" (JavaScript: "early: true"), so that early decisions count',
   },
+  ignored: {
+    title: 'a part of the file does not have the effect that it suggests',
+    action: 'correct it and grade again, or set the points',
+    hint: 'keep the names and places of the starter file',
+  },
+  style: {
+    title: 'the algorithm may only fail because of the way in which it is written',
+    action: 'adapt it and grade again, or set the points',
+    hint: 'write the functions as the starter file does',
+  },
   signatures: {
     title: 'the signatures are not written as required',
     action: 'adapt them and grade again, or set the points',

@@ -17,6 +17,7 @@ import {
   violationClause,
 } from '../../algorithms/analyses/explanation.js';
 import type { NotFound, Proven, Refuted } from '../../algorithms/analyses/plan/refutation.js';
+import type { TestedCode } from '../../algorithms/engine/runtime/tested-code.js';
 import { assumptionSentences } from '../../algorithms/report/refute/assumptions.js';
 import { faultDiagnostic } from '../../algorithms/report/refute/fault.js';
 import { executionFigure } from '../../algorithms/report/refute/figure.js';
@@ -28,7 +29,13 @@ import {
 } from '../../algorithms/report/refute/reproduce.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 import type { TestResult } from '../grading/grade.js';
-import { type Evidence, evidenceOf, type RunContext, type TestRun } from './evidence.js';
+import {
+  doubtAbout,
+  type Evidence,
+  evidenceOf,
+  type RunContext,
+  type TestRun,
+} from './evidence.js';
 import { REVIEW_REASONS, reviewOf } from './review-reasons.js';
 
 /** Where a program was run, and the command line that repeats one of its executions. */
@@ -70,6 +77,27 @@ export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext
     ...explained,
     diagnostic: { hint: REVIEW_REASONS[cause].hint, ...explained.diagnostic },
     review: { title: assumption ? `${title} (${assumption.kind})` : title, action },
+  };
+}
+
+/** Leaves a test open, with the reason, if the tested code may not be what the student meant. */
+export function withDoubts(result: TestResult, tested: TestedCode | undefined): TestResult {
+  const doubt = tested && doubtAbout(result.status, tested);
+  if (doubt === undefined) return result;
+
+  const { diagnostic } = unproven('no counterexample was found');
+  const found = result.diagnostic ?? diagnostic;
+  const reasons = doubt.warnings.map(({ reason }) => reason).join('; ');
+  const hints = new Set(doubt.warnings.map(({ hint }) => hint));
+  return {
+    ...result,
+    status: 'open',
+    diagnostic: {
+      ...found,
+      message: `${found.message}. However, ${visible(reasons)}`,
+      hint: [...hints].join('; '),
+    },
+    review: reviewOf(doubt.cause),
   };
 }
 

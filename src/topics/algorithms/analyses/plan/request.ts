@@ -1,3 +1,4 @@
+import type { AgreementProblem } from '../../../../kernel/model/model.js';
 import type { RunSetting } from '../../algorithm/setting.js';
 
 /**
@@ -30,6 +31,19 @@ export type Method =
 
 /** The options of `refute`. Only `n` and `f` are required. */
 export interface Request extends RunSetting {
+  /**
+   * The problem, as `generate` takes it. Default: consensus. Any other value is ignored with a
+   * warning, because programs pass their own settings along.
+   */
+  readonly problem?:
+    | 'consensus'
+    | 'uniform-consensus'
+    | 'commit'
+    | 'broadcast'
+    | AgreementProblem
+    | NonNullable<unknown>
+    | null
+    | undefined;
   /**
    * Default: follow the proof. If it does not apply, or if `properties` are given, search all
    * executions, up to an amount of work that takes about 20 s.

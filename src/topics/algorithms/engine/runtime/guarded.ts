@@ -62,7 +62,7 @@ export function guarded(
       forProblem: guard(algorithm, forProblem as ForProblem),
     }),
     ...displayField(algorithm),
-    name: safeSnippet(() => algorithm.name),
+    name: safeSnippet(() => algorithm.name ?? 'the algorithm'),
     rounds: guard(algorithm, algorithm.rounds),
     ...guardedInit(algorithm, algorithm.init),
     send: guard(algorithm, algorithm.send),

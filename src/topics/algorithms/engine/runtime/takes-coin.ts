@@ -20,6 +20,11 @@ export function takesCoin({
   return init.length > COIN_POSITION || takesCoinAt(init, COIN_POSITION);
 }
 
+/** Whether `init` only receives the coin because it has a fifth parameter, under another name. */
+export function takesCoinUnasked({ usesCoin, init }: Algorithm): boolean {
+  return usesCoin === undefined && init.length > COIN_POSITION && !takesCoinAt(init, COIN_POSITION);
+}
+
 function takesCoinAt(code: object, position: number): boolean | undefined {
   const source = sourceOfFunction(code);
   if (source.endsWith('{ [native code] }')) {

@@ -2,6 +2,7 @@ import type { Algorithm, Received } from '../../algorithm/algorithm.js';
 import type { Assumption } from '../../algorithm/assumption.js';
 import { ForeignValue } from '../../algorithm/describe.js';
 import type { BatchedSteps, ReceiveBatch, SendBatch } from '../../engine/runtime/batch.js';
+import type { UnusedCode } from '../load/code-warnings.js';
 import type { ProblemSetup } from './problem-setup.js';
 import type { PythonSession } from './python-session.js';
 
@@ -21,6 +22,13 @@ export interface PythonClass {
   readonly ignoresSenders: boolean;
   readonly className: string;
   readonly otherClasses: readonly string[];
+  /** Those of `otherClasses` that extend a class that is tested. */
+  readonly subclasses: readonly string[];
+  readonly unused: UnusedCode;
+  /** Whether the setting `early` comes from the default of a field that a process changes. */
+  readonly isEarlyAField: boolean;
+  readonly returnsNextState: boolean;
+  readonly isRoundsAsync: boolean;
   readonly assumptions: readonly Assumption[];
   readonly properties: readonly string[];
   /** For each property, the only processes whose inputs it can read, or null if it may read any. */

@@ -3,7 +3,14 @@ import type { Algorithm } from '../../algorithm/algorithm.js';
 import { AlgorithmFaultError } from '../../algorithm/fault.js';
 import { guardedExternal } from '../../engine/runtime/guarded.js';
 import type { SideEffects } from '../../engine/runtime/side-effects.js';
+import { type TestedCode, testedCode } from '../../engine/runtime/tested-code.js';
 import { COST } from '../../engine/runtime/work-meter.js';
+import {
+  asyncFunction,
+  FIELD_AS_EARLY,
+  ignoredCode,
+  RETURNED_STATE,
+} from '../load/code-warnings.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
 import { adapterOf, type LoadedClass, messageStructureOf } from './python-adapter.js';
@@ -35,12 +42,6 @@ export function loadPython(
   const { session, found } = loaded;
   let effects: SideEffects = {};
   const noteChange = () => Object.assign(effects, { sendChangesState: true });
-  const tested = {
-    file: path,
-    kind: found.hasRoles ? 'function' : 'class',
-    name: found.className,
-    others: found.otherClasses,
-  } as const;
   return guardedExternal(adapterOf(loaded, stepsOf(session, found, noteChange), 'init'), {
     states: 'numbers',
     messages: messageStructureOf(loaded),
@@ -56,7 +57,25 @@ export function loadPython(
       },
       plain: plainProgramOf(loaded, start),
     },
-    tested,
+    tested: testedIn(path, found),
+  });
+}
+
+function testedIn(file: string, found: PythonClass): TestedCode {
+  return testedCode({
+    file,
+    kind: found.hasRoles ? 'function' : 'class',
+    name: found.className,
+    others: found.otherClasses,
+    rivals: found.subclasses,
+    ignored: [
+      ...ignoredCode(found.unused, 'python'),
+      ...(found.isEarlyAField ? [FIELD_AS_EARLY] : []),
+    ],
+    pitfalls: [
+      ...(found.returnsNextState ? [RETURNED_STATE] : []),
+      ...(found.isRoundsAsync ? [asyncFunction('rounds')] : []),
+    ],
   });
 }
 

@@ -57,7 +57,7 @@ export function jobSteps(
 
 function* listModuleContents(algorithm: Algorithm): Work<ModuleContents> {
   yield 0;
-  return { kind: 'contents', others: languageOf(algorithm).tested?.others ?? [] };
+  return { kind: 'contents', tested: languageOf(algorithm).tested };
 }
 
 function runLoadedJob(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {

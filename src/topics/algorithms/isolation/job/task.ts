@@ -10,6 +10,7 @@ import type { Replay, ReplaySetting } from '../../analyses/replay.js';
 import type { ValenceRequest, ValenceResult } from '../../analyses/valence/valence.js';
 import type { FormCheck } from '../../engine/adversary/byzantine/ill-formed.js';
 import type { CurrentCall, Recorder } from '../../engine/runtime/recorder.js';
+import type { TestedCode } from '../../engine/runtime/tested-code.js';
 
 /** A job for the algorithm that `reference` names, resolved from `directory`. */
 export interface Task {
@@ -23,8 +24,8 @@ export interface Task {
   /** Whether `Limits.onFileAccess` is set. */
   readonly reportsFiles?: boolean;
   /**
-   * `refute`, `valence` and `replay` run the functions with those names. `load` only lists the
-   * module's other algorithms. `malformed` attacks a proven algorithm with damaged messages, and
+   * `refute`, `valence` and `replay` run the functions with those names. `load` only says what
+   * the module contains. `malformed` attacks a proven algorithm with damaged messages, and
    * `ill-formed` compares an execution's forged messages with those that correct processes send.
    */
   readonly job:
@@ -42,10 +43,10 @@ export interface Task {
 export type JobResult =
   Refutation | Replay | ValenceResult | MalformedResult | FormCheck | ModuleContents;
 
-/** The names of the algorithms in a module besides the one that was loaded. */
+/** What the loader has found in a module. */
 export interface ModuleContents {
   readonly kind: 'contents';
-  readonly others: readonly string[];
+  readonly tested: TestedCode | undefined;
 }
 
 /** `bug` is an exception in sameview rather than in the algorithm. */

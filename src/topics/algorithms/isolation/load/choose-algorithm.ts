@@ -3,62 +3,129 @@ import { quote } from '../../../../support/text/json.js';
 import { list } from '../../../../support/text/list.js';
 import { type Algorithm, FUNCTIONS, shapeFault } from '../../algorithm/algorithm.js';
 import { isCheck } from '../../engine/runtime/simulator/invariant.js';
-import type { TestedCode } from '../../engine/runtime/tested-code.js';
+import { type TestedCode, testedCode } from '../../engine/runtime/tested-code.js';
+import { exportsOf, isAttempt, isComplete, isSubclass, resemblesAlgorithm } from './exports.js';
+import { moduleWarnings } from './module-warnings.js';
 import type { Exports } from './modules.js';
-import type { Reference } from './reference.js';
 
 /** The algorithm that a module exports, or the reason why none can be chosen, with a hint. */
-export type Choice =
-  | { readonly algorithm: Algorithm }
-  | ({ readonly reason: string; readonly choices?: readonly string[] } & Hint);
+export type Choice = Chosen | Refusal;
+
+interface Chosen {
+  readonly algorithm: Algorithm;
+  /** Describes the choice. That reads the functions' source, so it is only done on demand. */
+  tested(): TestedCode;
+}
+
+interface Refusal extends Hint {
+  readonly reason: string;
+  readonly choices?: readonly string[];
+}
 
 interface Hint {
   readonly hint: string;
   readonly details?: readonly string[];
 }
 
+/** What the author means to be tested, even if it is broken. */
+interface Meant {
+  /** Undefined for the individual functions. */
+  readonly name: string | undefined;
+  readonly value: unknown;
+  /** Set if no convention tells it from the other exports. */
+  readonly isGuess?: true;
+}
+
 const EXPORT_HINT =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
   'or export these functions individually';
 
-const MISPLACED_CHECKS: Choice = {
+const MISPLACED_CHECKS: Refusal = {
   reason: 'the module exports "checks", but its algorithm has none',
   hint: 'add them to the algorithm with { …, checks }, or set checks: [] to ignore them',
 };
 
 /**
- * Returns the export called `name`. Without a name, it tries the default export, the export
- * `algorithm`, the five functions as individual exports, and the only export that is an algorithm.
+ * Returns the export called `name`. Without a name, it takes the first of these that resembles an
+ * algorithm: the default export, the export `algorithm`, the individual functions, and the only
+ * other export. If that one is broken, no other is tried.
  * @param path the module's path, which also names an unnamed algorithm
  */
 export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
-  const choice = findAlgorithm(module, name, path);
-  const hasNoChecks = 'algorithm' in choice && choice.algorithm.checks === undefined;
-  return hasNoChecks && exportsChecks(module) ? MISPLACED_CHECKS : choice;
+  const all = exportsOf(module);
+  const meant = name === undefined ? meantExport(all, path) : { name, value: all[name] };
+  if ('reason' in meant) return meant;
+  if (!isComplete(meant.value)) return refusalOf(meant, all, name !== undefined);
+
+  const algorithm = withName(meant.value, basename(path).replace(/\.\w+$/, ''));
+  if (algorithm.checks === undefined && exportsChecks(module)) return MISPLACED_CHECKS;
+
+  const tested = (): TestedCode =>
+    testedCode({
+      file: path,
+      kind: 'export',
+      ...(meant.name !== undefined && { name: meant.name }),
+      ...(name === undefined ? untestedExports(all, meant) : { others: [] }),
+      ...moduleWarnings(algorithm, all, name !== undefined),
+    });
+  return { algorithm, tested };
 }
 
-/** The export that holds the chosen algorithm and, unless the user named it, the other ones. */
-export function testedExport(
-  module: Exports,
-  chosen: Algorithm,
-  { path, name }: Reference,
-): TestedCode {
-  const all = Object.entries(exportsOf(module));
-  const isChosen = (it: unknown): boolean =>
-    it === chosen || (Object(it).receive === chosen.receive && !isAlgorithm(it));
-  const own = name ?? all.findLast(([, it]) => isChosen(it))?.[0];
-  const others = all.filter(([, it]) => name === undefined && it !== chosen && isAlgorithm(it));
+function meantExport(all: Exports, path: string): Meant | Refusal {
+  const exported = (name: string): Meant => ({ name, value: all[name] });
+  const conventional = ['default', 'algorithm'].find(
+    (name) => resemblesAlgorithm(all[name]) && !holdsOtherExports(all[name]),
+  );
+  if (conventional !== undefined) return exported(conventional);
+
+  const individual: Meant = { name: undefined, value: all };
+  const complete = completeExports(all);
+  if (isComplete(all) || (resemblesAlgorithm(all) && complete.length === 0)) return individual;
+
+  const [first, second] = complete;
+  if (first === undefined) {
+    const names = Object.keys(all).filter((name) => resemblesAlgorithm(all[name]));
+    const broken = names.find((name) => isAttempt(all[name])) ?? names[0];
+    const name = broken ?? ['default', 'algorithm'].find((key) => all[key] !== undefined);
+    return name === undefined ? individual : exported(name);
+  }
+  if (second === undefined) return { ...exported(first), isGuess: true };
+
+  // Released versions only saw algorithms with a name, so the only such one is still chosen.
+  const [named, alsoNamed] = complete.filter((name) => shapeFault(all[name]) === undefined);
+  if (named !== undefined && alsoNamed === undefined) return { ...exported(named), isGuess: true };
   return {
-    file: path,
-    kind: 'export',
-    ...(own && { name: own }),
-    others: others.map(([key]) => key),
+    reason: `the module exports several algorithms: ${list(complete)}`,
+    hint: `choose one, for example ${path}#${first}`,
+    choices: complete,
   };
 }
 
-/** A CommonJS module's exports are all in its default export. */
-function exportsOf(module: Exports): Exports {
-  return { ...(Object(module['default']) as Exports), ...module };
+/** Whether this is a CommonJS module that exports an algorithm and some of its functions. */
+function holdsOtherExports(value: unknown): boolean {
+  return !isComplete(value) && Object.values(Object(value)).some(isComplete);
+}
+
+function completeExports(all: Exports): readonly string[] {
+  return Object.keys(all).filter((name) => isComplete(all[name]));
+}
+
+function untestedExports(all: Exports, meant: Meant): Pick<TestedCode, 'others' | 'rivals'> {
+  const isRival = (name: string): boolean => isSubclass(all[name], meant.value);
+  const others = Object.keys(all).filter(
+    (name) => all[name] !== meant.value && (isAttempt(all[name]) || isRival(name)),
+  );
+  return { others, rivals: meant.isGuess ? others : others.filter(isRival) };
+}
+
+/** A plain object is copied. An instance is not, because its methods may use private fields. */
+function withName(algorithm: Partial<Algorithm>, name: string): Algorithm {
+  if (algorithm.name !== undefined) return algorithm as Algorithm;
+  const prototype: object | null = Object.getPrototypeOf(algorithm);
+  if (prototype === null || prototype === Object.prototype)
+    return { ...algorithm, name } as Algorithm;
+  const named = Object.isExtensible(algorithm) ? algorithm : Object.create(algorithm);
+  return Object.defineProperty(named, 'name', { value: name, writable: true });
 }
 
 function exportsChecks(module: Exports): boolean {
@@ -68,32 +135,29 @@ function exportsChecks(module: Exports): boolean {
   return [exportedChecks, ...Object.values(Object(exportedChecks))].some(isCheck);
 }
 
-function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
-  const all = exportsOf(module);
-  const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
-  if (name !== undefined) return exportNamed(name, all, algorithms);
-  const main = module['default'] ?? module['algorithm'] ?? all;
-  const named =
-    typeof main === 'object' ? { name: basename(path).replace(/\.\w+$/, ''), ...main } : main;
-  const found = [main, named, algorithms.length === 1 && all[algorithms[0]!]].find(isAlgorithm);
-  if (found !== undefined) return { algorithm: found };
-  const reason =
-    algorithms.length === 0
-      ? `the module does not export an algorithm: ${shapeFault(named)}`
-      : `the module exports several algorithms: ${list(algorithms)}`;
-  if (algorithms.length === 0) return { reason, ...exportHint(all) };
-  return { reason, hint: `choose one, for example ${path}#${algorithms[0]}`, choices: algorithms };
-}
+/** Explains why the export that was meant cannot be tested. */
+function refusalOf({ name, value }: Meant, all: Exports, isNamedByUser: boolean): Refusal {
+  const complete = completeExports(all);
+  const fault = shapeFault(value, { needsName: false });
+  if (isNamedByUser) {
+    const hint =
+      complete.length === 0
+        ? exportHint({ value, ...all })
+        : { hint: `use ${list(complete, 'or')}` };
+    const reason =
+      value === undefined
+        ? `the module has no export named ${quote(name ?? '')}`
+        : `${quote(name ?? '')} is not an algorithm: ${fault}`;
+    return { reason, ...hint };
+  }
 
-function exportNamed(name: string, all: Exports, algorithms: readonly string[]): Choice {
-  const it = all[name];
-  if (isAlgorithm(it)) return { algorithm: it };
-  const hint =
-    algorithms.length === 0
-      ? exportHint({ it, ...all })
-      : { hint: `use ${list(algorithms, 'or')}` };
-  if (it === undefined) return { reason: `the module has no export named ${quote(name)}`, ...hint };
-  return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, ...hint };
+  if (complete.length === 0)
+    return { reason: `the module does not export an algorithm: ${fault}`, ...exportHint(all) };
+  const subject = name === 'default' ? 'the default export' : `the export ${name}`;
+  return {
+    reason: `${subject} is not an algorithm: ${fault}`,
+    hint: `correct it, or add #${complete[0]} to the path to test that export instead`,
+  };
 }
 
 /** If the module exports a class for a process, as in Python, this shows how to wrap it. */
@@ -112,8 +176,4 @@ function exportHint(all: Exports): Hint {
     '};',
   ];
   return { hint: 'instead of the class, export functions that use it:', details };
-}
-
-function isAlgorithm(candidate: unknown): candidate is Algorithm {
-  return shapeFault(candidate) === undefined;
 }

@@ -9,7 +9,7 @@ import { describe, placeOf, safeSnippet } from '../../algorithm/describe.js';
 import { type AlgorithmFault, AlgorithmFaultError, type Unjudged } from '../../algorithm/fault.js';
 import { guarded } from '../../engine/runtime/guarded.js';
 import { DEFAULT_OPTIONS, type ExternalOptions } from '../external/options.js';
-import { chooseAlgorithm, testedExport } from './choose-algorithm.js';
+import { chooseAlgorithm } from './choose-algorithm.js';
 import { isExternal, isFile, type Translations } from './modules.js';
 import { readReference, sourceOf } from './reference.js';
 
@@ -20,8 +20,8 @@ export type Loaded = { readonly kind: 'loaded'; readonly algorithm: Algorithm } 
  * Loads a bundled algorithm (`floodset`), a JavaScript, TypeScript or Python file (`./mine.ts` or
  * its URL), an installed package (`their-package/consensus`), or a program (`exec:./mine`). `#name`
  * selects an export or a class. Without it, the candidates in a module are the default export, the
- * export `algorithm`, the only export that is an algorithm, and the module itself. Loading runs the
- * code.
+ * export `algorithm`, the individual functions, and the only export that is an algorithm. Loading
+ * runs the code.
  * @param directory the base for resolving files and packages
  * @param translations a cache of transpiled sources, which this call extends
  */
@@ -76,11 +76,7 @@ async function load(
       return { kind: 'faulty', fault: { code: 'algorithm.shape', ...choice } };
     return {
       kind: 'loaded',
-      algorithm: wrap(
-        choice.algorithm,
-        instancesOf(path, name, directory),
-        testedExport(module, choice.algorithm, { path, name }),
-      ),
+      algorithm: wrap(choice.algorithm, instancesOf(path, name, directory), choice.tested()),
     };
   } catch (error) {
     return { kind: 'faulty', fault: unloadableFault(error, sourceOf(reference, directory)) };

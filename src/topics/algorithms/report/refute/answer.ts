@@ -41,7 +41,7 @@ import { readingWords } from './reading.js';
 import { reproduceLine } from './reproduce.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
-import { testedWords } from './tested-code.js';
+import { codeWarnings, testedWords } from './tested-code.js';
 import { renderTrace } from './trace.js';
 import { trialsText } from './trials.js';
 import { directSearchWords } from './why.js';
@@ -168,6 +168,7 @@ function judgementFinding(
         ...problemWords(judgement),
         ...describeByzantineSends(counterexample.execution, judgement.sent, names),
         ...assumptionSentences(judgement.assumptions),
+        ...codeWarnings(judgement),
       ]);
     return failure(source, 'algorithm.refuted', message);
   }
@@ -230,13 +231,16 @@ export function replayAnswer(
     ...notesFrom(0),
     ...readingWords(replayed),
     ...suggestions,
+    ...codeWarnings(replayed),
   ];
   const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinText(replayed)}`;
-  const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
-  const byzantineSends = byzantineSendsText(
-    describeByzantineSends(outcome.execution, replayed.sent, names),
-  );
+  const holds = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
+  const conclusion = [holds, ...codeWarnings(replayed)].join(' ');
+  const byzantineSends = byzantineSendsText([
+    ...describeByzantineSends(outcome.execution, replayed.sent, names),
+    ...codeWarnings(replayed),
+  ]);
   const broken = violations.map((violation) => {
     const how = violationClause({ ...outcome, violation }, names);
     const message =
@@ -246,8 +250,11 @@ export function replayAnswer(
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
-      renderReplay(replayed, style, names, [...suggestions, ...warnings]) +
-      notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
+      renderReplay(replayed, style, names, [
+        ...suggestions,
+        ...warnings,
+        ...codeWarnings(replayed),
+      ]) + notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };

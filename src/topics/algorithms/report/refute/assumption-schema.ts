@@ -22,11 +22,20 @@ const KINDS = [
   'unbuildable',
 ];
 
+function codeWarnings(description: string): object {
+  return { type: 'array', description, items: object({ reason: text, hint: text }) };
+}
+
 /** The fields of any verdict that say what it is about, and what it depends on. */
 export const verdictBasisFields = {
   tested: object(
     { file: text, kind: { enum: ['class', 'function', 'export'] }, others: texts },
-    { name: text },
+    {
+      name: text,
+      rivals: { ...texts, description: 'Other algorithms that the author may have meant instead.' },
+      ignored: codeWarnings('What looks like a part of the algorithm, but has no such effect.'),
+      pitfalls: codeWarnings('Ways of writing the algorithm that can make a correct idea fail.'),
+    },
     { description: "The class or export that was tested, and the file's other algorithms." },
   ),
   assumptions: {

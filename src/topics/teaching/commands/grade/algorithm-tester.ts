@@ -5,6 +5,7 @@ import { ExclusiveJobs } from '../../../../support/collections/parallel.js';
 import type { Names } from '../../../../support/text/names.js';
 import type { AlgorithmFault } from '../../../algorithms/algorithm/fault.js';
 import type { Limits } from '../../../algorithms/algorithm/limits.js';
+import type { TestedCode } from '../../../algorithms/engine/runtime/tested-code.js';
 import { performIsolatedTask } from '../../../algorithms/isolation/isolate.js';
 import type { Task } from '../../../algorithms/isolation/job/task.js';
 import { timeLimit } from '../../../algorithms/isolation/stopwatch.js';
@@ -12,7 +13,7 @@ import { runCommand } from '../../../algorithms/report/refute/reproduce.js';
 import type { AlgorithmTester } from '../../algorithms/candidate.js';
 import type { TestRun } from '../../algorithms/evidence.js';
 import type { StudentProgram } from '../../algorithms/program.js';
-import { resultOf } from '../../algorithms/test-result.js';
+import { resultOf, withDoubts } from '../../algorithms/test-result.js';
 import type { AlgorithmTask, AlgorithmTest } from '../../grading/assignment.js';
 import type { TestResult } from '../../grading/grade.js';
 import { checkPython, checkRules, pythonVersion } from './preflight.js';
@@ -60,8 +61,8 @@ export class Tester {
   readonly run: AlgorithmTester = async (program, part) => {
     if (program.main.endsWith('.py')) checkPython(part, await this.#pythonVersion());
     const tests: TestResult[] = [];
-    // Undefined until a run reveals them. They do not matter if one algorithm was chosen by name.
-    let others: readonly string[] | undefined = program.choice === undefined ? undefined : [];
+    // Only a run that ends with a verdict reveals this.
+    let tested: TestedCode | undefined;
     for (const test of part.tests) {
       const testCase = { program, part, test, names: this.names };
       const first = await this.#jobs.shared(() => this.#search(testCase));
@@ -75,14 +76,11 @@ export class Tester {
           tests: part.tests.map((it) => resultIn({ ...testCase, test: it }, first)),
           others: [],
         };
-      if ('tested' in first.run) others ??= first.run.tested?.others;
+      if ('tested' in first.run) tested ??= first.run.tested;
       tests.push(await this.#retryIfInconclusive(testCase, first));
     }
-    const hasFailed = tests.some(({ status }) => status === 'wrong');
-    return {
-      tests,
-      others: others ?? (hasFailed ? await this.#otherAlgorithmsIn(program, part) : []),
-    };
+    if (tests.some(({ status }) => status !== 'open')) tested ??= await this.#load(program, part);
+    return { tests: tests.map((it) => withDoubts(it, tested)), others: tested?.others ?? [] };
   };
 
   /**
@@ -154,14 +152,14 @@ export class Tester {
     });
   }
 
-  /** The algorithms in a program's file besides its default one. */
-  #otherAlgorithmsIn(program: StudentProgram, part: AlgorithmTask): Promise<readonly string[]> {
+  /** What the loader finds in a program's file, or undefined if it cannot be loaded. */
+  #load(program: StudentProgram, part: AlgorithmTask): Promise<TestedCode | undefined> {
     const test = part.tests[0]!;
-    const load = async (directory: string): Promise<readonly string[]> => {
+    const load = async (directory: string): Promise<TestedCode | undefined> => {
       const task = taskOf(program, directory, { kind: 'load', setting: test.setting });
       const limits = { ...this.#limitsOf(), ...limitsIn(task, test) };
       const result = await performIsolatedTask(task, limits);
-      return result.kind === 'contents' ? result.others : [];
+      return result.kind === 'contents' ? result.tested : undefined;
     };
     return this.#jobs.shared(() => this.scratch.withCopy(program.files, load));
   }

@@ -58,11 +58,15 @@ def run_file(name: str, path: str) -> types.ModuleType:
 
 @functools.cache
 def compiled(path: str) -> types.CodeType:
+    return compile(source_of(path), path, "exec", dont_inherit=True)
+
+
+def source_of(path: str) -> str | bytes:
     with open(path, "rb") as file:
         source = file.read()
     # Windows PowerShell saves redirected output as UTF-16, which Python cannot read.
     is_wide = source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return compile(source.decode("utf-16") if is_wide else source, path, "exec", dont_inherit=True)
+    return source.decode("utf-16") if is_wide else source
 
 
 class CachingLoader(machinery.SourceFileLoader):

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from .importer import is_user_module, run_file
-from .load import Definition
+from .load import Definition, roles_in
 from .names import Names
 from .printed import unprinted
 from .shared import IMMUTABLE, content_of, random_state
@@ -41,8 +41,13 @@ class Instance:
 
     def function(self, name: str, original: object) -> Any:
         """This instance's version of a function in the class or in the module."""
-        is_in_class = getattr(self.algorithm.kind, name, None) == original
-        return original and getattr(self.kind if is_in_class else self.module, name)
+        if original is None:
+            return None
+        algorithm = self.algorithm
+        if getattr(algorithm.kind, name, None) == original:
+            return getattr(self.kind, name)
+        is_in_role = getattr(algorithm.holder, name, None) == original
+        return getattr(roles_in(self.module)[0] if is_in_role else self.module, name)
 
     @contextlib.contextmanager
     def active(self) -> Iterator[None]:

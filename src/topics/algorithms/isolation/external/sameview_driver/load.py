@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import dis
 import inspect
 import os
 import re
@@ -13,7 +14,7 @@ from collections.abc import Callable
 from typing import Any
 
 from .failure import Failure
-from .importer import import_file
+from .importer import compiled, import_file
 from .members import is_data, is_method
 
 if sys.version_info >= (3, 14):
@@ -43,12 +44,17 @@ class Definition:
         self.path, self.module = path, import_file(path)
         self.name = choose_class(self.module, name)
         self.kind = getattr(self.module, self.name)
-        self.others = [] if name else untested(self.module, self.kind)
+        self.is_named = name is not None
         self.uses_coin = takes_coin(self.kind)
         self.has_roles = not isinstance(self.kind, type)
+        self.classes = roles_in(self.module) if self.has_roles else [self.kind]
+        self.holder = self.classes[0] if len(self.classes) == 1 else None
+        """The class that may hold settings. Several roles may not, because they could differ."""
         coin = ", coin" if self.uses_coin else ""
         if self.has_roles:
-            check_roles(self.module, self.kind, coin)
+            check_factory(self.name, self.kind, coin)
+            if self.holder is None:
+                check_roles(self.classes)
         else:
             for method, parameters in METHODS.items():
                 check_method(self.kind, method, parameters + (coin if method == "__init__" else ""))
@@ -67,13 +73,40 @@ class Definition:
     def declared(self, name: str) -> list[Any]:
         """What the class and its module define under this name, the more specific one first.
 
-        A setting in the class overrides the module's. But the class may also use the name for a
-        field or a method of a process, and then the module comes first.
+        A setting in the class overrides the module's. But the module comes first if the class uses
+        the name for a field or a method of a process, or only inherits it from another file.
         """
-        owners = [self.kind, self.module]
-        if self.has_roles or is_data(self.kind, name) or is_method(self.kind, name):
-            owners.reverse()
-        return [getattr(owner, name) for owner in owners if hasattr(owner, name)]
+        holder = self.holder
+        owners: list[object] = [self.module, self.kind] if self.has_roles else [self.module]
+        if holder is not None:
+            owner = owner_of(holder, name)
+            is_foreign = owner is not None and owner.__module__ != self.module.__name__
+            is_overridden = is_foreign and self.is_set_in_file(name)
+            is_last = is_overridden or is_data(holder, name) or is_method(holder, name)
+            owners.insert(len(owners) if is_last else 0, holder)
+        return [getattr(it, name) for it in owners if hasattr(it, name)]
+
+    def is_set_in_file(self, name: str) -> bool:
+        """Whether the top level of the tested file defines this name, and not only imports it."""
+        steps = list(dis.get_instructions(compiled(self.path)))
+        return any(
+            step.opname in ("STORE_NAME", "STORE_GLOBAL") and step.argval == name
+            for before, step in zip(steps, steps[1:])
+            if before.opname != "IMPORT_FROM"
+        )
+
+    def checked_process(self, created: object) -> object:
+        """What the constructor or the function for roles has returned, if that is a process."""
+        for name in list(METHODS)[1:]:
+            if not hasattr(created, name):
+                reason = f'a process of type {type(created).__name__} has no method "{name}"'
+                hint = f'write "def {name}({METHODS[name]}):" in its class'
+                raise Failure("shape", reason, hint)
+            # Only now is it known which of the file's classes are roles.
+            is_replaced = self.has_roles and name in getattr(created, "__dict__", ())
+            if self.has_roles and is_method(type(created), name) and not is_replaced:
+                check_method(type(created), name, METHODS[name])
+        return created
 
     def setting(self, name: str, default: object) -> Any:
         value = next(iter(self.declared(name)), default)
@@ -94,8 +127,9 @@ class Definition:
 
     def is_field(self, name: str, value: object) -> bool:
         """Whether `value` is what the class holds for a field of a process, such as its default."""
-        is_in_class = not self.has_roles and value is getattr(self.kind, name, None)
-        return is_in_class and not callable(value) and is_data(self.kind, name)
+        if self.holder is None or value is not getattr(self.holder, name, None):
+            return False
+        return not callable(value) and is_data(self.holder, name)
 
     def table(self, name: str) -> dict[str, Callable[[object], object]]:
         table = self.setting(name, {})
@@ -113,8 +147,7 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
     classes = {key: it for key, it in vars(module).items() if isinstance(it, type)}
     defined_here = [key for key, it in classes.items() if it.__module__ == module.__name__]
     complete = [key for key in defined_here if all(hasattr(classes[key], it) for it in METHODS)]
-    # With a single class, the file may have been written for that class to be tested.
-    if is_factory(module, name or "Process") and (name or len(roles_in(module)) != 1):
+    if is_factory(module, name):
         return name or "Process"
     if name is not None:
         if name in classes:
@@ -144,14 +177,26 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
     raise Failure("shape", reason, f"choose one, for example {example}").adding(choices=candidates)
 
 
-def is_factory(module: types.ModuleType, name: str) -> bool:
-    function = vars(module).get(name)
-    return isinstance(function, types.FunctionType) and (name == "Process" or accepts(function, 4))
+def is_factory(module: types.ModuleType, name: str | None) -> bool:
+    """Whether `name`, or else `Process`, is a function that is meant to create the processes."""
+    function = vars(module).get(name or "Process")
+    if isinstance(function, type) or not callable(function):
+        return False
+    if accepts(function, 5 if takes_coin(function) else 4):
+        return True
+    # With the wrong parameters, `Process` is a broken factory, or a helper of the only class.
+    is_helper = name is None and len(roles_in(module)) == 1
+    return name in (None, "Process") and inspect.isfunction(function) and not is_helper
 
 
 def roles_in(module: types.ModuleType) -> list[type]:
-    classes = [it for it in vars(module).values() if isinstance(it, type)]
+    classes = dict.fromkeys(it for it in vars(module).values() if isinstance(it, type))
     return [it for it in classes if all(hasattr(it, name) for name in METHODS)]
+
+
+def owner_of(kind: type, name: str) -> type | None:
+    """The class or base class that defines this name."""
+    return next((it for it in kind.__mro__ if name in vars(it)), None)
 
 
 def factory_for(names: list[str]) -> list[str] | None:
@@ -166,25 +211,19 @@ def factory_for(names: list[str]) -> list[str] | None:
     ]
 
 
-def check_roles(module: types.ModuleType, factory: Any, coin: str) -> None:
-    """A role's settings would be ignored, because they apply to all processes."""
+def check_factory(name: str, factory: Any, coin: str) -> None:
     if not accepts(factory, 5 if coin else 4):
-        hint = f'write "def {factory.__name__}(p, n, f, value{coin}):"'
-        raise Failure("shape", f"{factory.__name__} has the wrong parameters", hint)
-    for role in roles_in(module):
+        hint = f'write "def {name}(p, n, f, value{coin}):"'
+        raise Failure("shape", f"{name} has the wrong parameters", hint)
+
+
+def check_roles(roles: list[type]) -> None:
+    """A role's settings would be ignored, because they apply to all processes."""
+    for role in roles:
         for name in ("early", "properties", "always", "sometimes", "byzantine_messages"):
             if hasattr(role, name) and not is_data(role, name) and not is_method(role, name):
                 reason = f'"{name}" is set in the role {role.__name__}'
                 raise Failure("shape", reason, "move it out of the class")
-
-
-def checked_process(created: object) -> object:
-    """What the constructor or the function for roles has returned, if that is a process."""
-    for name in list(METHODS)[1:]:
-        if not hasattr(created, name):
-            reason = f'a process of type {type(created).__name__} has no method "{name}"'
-            raise Failure("shape", reason, f'write "def {name}({METHODS[name]}):" in its class')
-    return created
 
 
 def is_interface(kind: type) -> bool:

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from .failure import Failure, call
 from .instance import Instance
-from .load import Definition, Problem, checked_process, with_problem
+from .load import Definition, Problem, with_problem
 from .names import Names
 from .printed import unprinted
 from .store import Store, frozen, shown, thawed
@@ -94,7 +94,7 @@ class PlainSteps:
                     with unprinted():
                         _ = function and call(with_problem(function, problem), n, f)
                 created = call(with_problem(instance.kind, problem), p, n, f, *rest)
-            return Process(checked_process(created), instance, p, n), None
+            return Process(algorithm.checked_process(created), instance, p, n), None
 
         return self._step(None, "__init__", perform)[0]
 

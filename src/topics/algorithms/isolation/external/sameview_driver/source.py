@@ -9,11 +9,10 @@ from __future__ import annotations
 
 import ast
 import functools
-import tokenize
 import types
 from typing import Any
 
-from .importer import user_modules
+from .importer import source_of, user_modules
 
 REFLECTION = {"locals", "vars", "eval", "exec", "f_locals", "mapping"}
 DISPATCH = {"__new__", "__getattribute__", "__dict__", "setattr"}
@@ -147,7 +146,6 @@ def drops_key(use: Use) -> bool:
 @functools.cache
 def parse(path: str) -> ast.AST:
     try:
-        with tokenize.open(path) as file:
-            return ast.parse(file.read())
+        return ast.parse(source_of(path))
     except (OSError, SyntaxError, ValueError):
         return ast.parse("")

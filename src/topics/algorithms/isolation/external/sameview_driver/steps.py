@@ -7,6 +7,7 @@ Each call works on a copy of a state, which is stored in a hashable form called 
 
 from __future__ import annotations
 
+import inspect
 import os
 import types
 import warnings
@@ -20,12 +21,13 @@ from .failure import Failure, call
 from .fields import Fields, needs_rounds
 from .hashing import SetUse
 from .inbox import LazyInbox
-from .load import Definition, Problem, checked_process, untested, with_problem
+from .load import Definition, Problem, untested, with_problem
 from .messages import Messages
 from .plain import Host, PlainSteps
 from .results import Results
 from .shared import SharedData
 from .store import Store, frozen, shown
+from .unused import UnusedCode
 from .values import Thawer, Tree, leaves_of
 from .varying import ImportedValues
 
@@ -72,8 +74,10 @@ class Steps:
     def describe(self) -> object:
         algorithm, kind = self._algorithm, self._algorithm.kind
         stem = os.path.splitext(os.path.basename(algorithm.module.__file__ or ""))[0]
+        name = getattr(kind, "__name__", algorithm.name)
+        unused = UnusedCode(algorithm)
         return {
-            "name": stem if kind.__name__ == "Process" else kind.__name__,
+            "name": stem if name in ("Process", "<lambda>") else name,
             "early": algorithm.early,
             "usesCoin": algorithm.uses_coin,
             "addsMessages": algorithm.byzantine_messages is not None,
@@ -82,7 +86,12 @@ class Steps:
             "ignoresSenders": source.ignores_senders(getattr(kind, "receive", None)),
             "className": algorithm.name,
             "hasRoles": algorithm.has_roles,
-            "otherClasses": algorithm.others,
+            "otherClasses": [] if algorithm.is_named else unused.other_classes(),
+            "subclasses": [] if algorithm.is_named else unused.subclasses(),
+            "unused": {"flags": unused.flags(), "functions": unused.functions()},
+            "isEarlyAField": unused.is_early_a_field(),
+            "returnsNextState": unused.returns_next_state(),
+            "isRoundsAsync": inspect.iscoroutinefunction(algorithm.rounds),
             "assumptions": [*self._reach.assumptions, *self._shared.opaque],
             "inputsRead": [
                 source.inputs_read(it) for it in algorithm.predicates["properties"].values()
@@ -108,7 +117,7 @@ class Steps:
         kind = with_problem(self._algorithm.kind, problem)
 
         def create() -> Tree:
-            return self._freeze(checked_process(call(kind, *arguments)))
+            return self._freeze(self._algorithm.checked_process(call(kind, *arguments)))
 
         return self._number(self._checks.repeat("__init__", create))
 
