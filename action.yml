@@ -45,6 +45,21 @@ runs:
       shell: bash
       working-directory: ${{ github.action_path }}
       run: test -d dist || { npm ci --ignore-scripts --no-audit --no-fund && npm run build -- code pages; }
+    - name: Warn about inputs without effect
+      shell: bash
+      env:
+        PROOFS: ${{ inputs.verify }}
+        PROCESSES: ${{ inputs.n }}
+        MAX_FAILURES: ${{ inputs.f }}
+        FAILURE_MODEL: ${{ inputs.failures }}
+        SCENARIOS: ${{ inputs.scenarios }}
+        FORBID_UNCHECKED: ${{ inputs.forbid-unchecked }}
+        ASSIGNMENT: ${{ inputs.assignment }}
+        ANSWERS: ${{ inputs.answers }}
+        SINGLE: ${{ inputs.single }}
+        HINTS: ${{ inputs.hints }}
+        TRUST: ${{ inputs.trust }}
+      run: bash "$GITHUB_ACTION_PATH/tools/action/check-inputs.sh"
     - name: Replay the scenarios
       if: inputs.scenarios != ''
       shell: bash

@@ -143,3 +143,36 @@ test.each([
   expect(result.stdout + result.stderr).toContain(words);
   expect(result.status).toBe(status);
 });
+
+/** The warnings of the step that checks the inputs, which has the defaults of action.yml. */
+function inputWarnings(inputs: Record<string, string>): readonly string[] {
+  const action = readFileSync(join(ROOT, 'action.yml'), 'utf8');
+  const [step = ''] = /name: Warn about inputs.*?run: .*?\n/s.exec(action) ?? [];
+  const variables = [...step.matchAll(/(\w+): \$\{\{ inputs\.([\w-]+) \}\}/g)];
+  const defaults = [...action.matchAll(/^ {2}"?([\w-]+)"?:\n.*\n {4}default: "?(.*?)"?$/gm)];
+  expect(variables.map((it) => it[2]).sort()).toEqual(defaults.map((it) => it[1]).sort());
+
+  const values = { ...Object.fromEntries(defaults.map((it) => it.slice(1))), ...inputs };
+  const env = Object.fromEntries(variables.map(([, name, input = '']) => [name, values[input]]));
+  const { status, stdout } = spawnSync('bash', ['-e', '-c', step.split('run: ')[1] ?? ''], {
+    encoding: 'utf8',
+    env: { PATH: process.env['PATH'], GITHUB_ACTION_PATH: ROOT, ...env },
+  });
+  expect(status).toBe(0);
+  return [...stdout.matchAll(/^::warning::The input "(.*?)"/gm)].map((it) => it[1] ?? '');
+}
+
+test.each([
+  [{}, []],
+  [{ single: 'True', trust: 'true', hints: 'few', answers: 'a' }, []],
+  [{ scenarios: 'a', verify: 'b', n: '4', 'forbid-unchecked': 'true', trust: 'true' }, []],
+  [{ scenarios: 'a', n: '5', f: '2', single: 'FALSE' }, ['n', 'f']],
+  [
+    { verify: 'a', assignment: 'b.json', hints: 'few', trust: 'true' },
+    ['assignment', 'hints', 'trust'],
+  ],
+  [{ failures: 'byzantine', 'forbid-unchecked': 'true' }, ['failures', 'forbid-unchecked']],
+  [{ scenarios: 'a', 'forbid-unchecked': 'yes' }, ['forbid-unchecked']],
+])('with the inputs %j, the GitHub Action warns about %j', (inputs, names) => {
+  expect(inputWarnings(inputs)).toEqual(names);
+});

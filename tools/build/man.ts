@@ -3,7 +3,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { GET_STARTED } from '../../src/app/program/help/help.js';
 import { NOTATION_HELP } from '../../src/app/program/help/notation-help.js';
 import { examplesSection } from '../../src/commands/framework/declare/examples.js';
-import { version } from '../../src/commands/framework/host/version.js';
+import { origin } from './origin.js';
 import { declaredProgram } from './program.js';
 
 /*
@@ -18,7 +18,7 @@ export async function buildManual(): Promise<void> {
 function page(program: CommandUnknownOpts): readonly string[] {
   const date = new Date().toISOString().slice(0, 10);
   return [
-    `.TH SAMEVIEW 1 ${date} "sameview ${version()}" "User Commands"`,
+    `.TH SAMEVIEW 1 ${date} "sameview ${origin().version}" "User Commands"`,
     ...['.SH NAME', `sameview \\- check proofs that consensus needs f+1 rounds`],
     ...['.SH SYNOPSIS', '.B sameview', '.I command', '[options]'],
     ...['.SH DESCRIPTION', text(program.description()), ...verbatim(GET_STARTED)],

@@ -1,13 +1,23 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 
-/** The commit that is built, for `--version`; nothing where these files are not in git. */
-export function origin(): { readonly commit?: string; readonly isClean?: boolean } {
+interface Origin {
+  readonly version: string;
+  /** Missing if these files are not in git. */
+  readonly commit?: string;
+  readonly isClean?: boolean;
+}
+
+/** What is built, for `--version` and for the launcher, which notices a stale build. */
+export function origin(): Origin {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
   try {
     // Without this, a copy inside of another repository would name the commit of that one.
     git('ls-files', '--error-unmatch', 'tools/build/origin.ts');
-    return { commit: git('rev-parse', '--short=10', 'HEAD'), isClean: git('status', '-s') === '' };
+    const commit = git('rev-parse', '--short=10', 'HEAD');
+    return { version, commit, isClean: git('status', '-s') === '' };
   } catch {
-    return {};
+    return { version };
   }
 }
 

@@ -80,7 +80,11 @@ function addSharedOptions(command: Command): void {
     command.addOption(option('--strict', description, { group: 'input' }));
   }
 
-  const json = option('--json', 'short for --reporter json', { group: 'output' });
+  const json = option('--json', 'short for --reporter json', {
+    group: 'output',
+    whyIgnored: ({ options: { reporter } }) =>
+      reporter === 'json' || reporter === 'human' ? undefined : `with --reporter ${reporter}`,
+  });
   const verbose = option('-v, --verbose', 'same as --why', { group: 'output' });
   addAlias(command, '--reporter', json, 'json');
   addAlias(command, '--why', verbose, true);

@@ -61,6 +61,21 @@ test('the script and bytecode that version 1.2.0 left in dist/ are ignored', () 
   expect(check()).toMatchObject(ACCEPTED);
 });
 
+test.each([
+  ['{"version":"1.0.0"}', 'it is of version 1.0.0'],
+  ['{}', 'it is of an earlier version'],
+])('a build with the record %s still runs, and says how to rebuild', (record, words) => {
+  writerIn(folder)('dist/build.json', record);
+  const stderr = expect.stringMatching(`out of date: ${words}.*\n.*"npm ci".*"npm run build"`);
+  expect(check()).toMatchObject({ ...ACCEPTED, stderr });
+});
+
+test('--version gives the version that was built', () => {
+  writerIn(folder)('dist/build.json', '{"version":"1.0.0"}');
+  const words = [join(folder, 'bin/sameview.js'), '--version'];
+  expect(String(spawnSync(process.execPath, words).stdout)).toMatch(/^sameview 1\.0\.0\n/);
+});
+
 test('if dist/ is missing, the launcher says how to build sameview', () => {
   rmSync(join(folder, 'dist'), { recursive: true });
   expect(check()).toMatchObject(NOT_BUILT);

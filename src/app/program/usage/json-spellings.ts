@@ -12,3 +12,13 @@ export function withOwnJsonOption(argv: readonly string[]): readonly string[] {
   if (argv[0] !== 'check' && argv[0] !== 'verify') return argv;
   return replaced(['--format', 'json'], '--json') ?? replaced(['--format=json'], '--json') ?? argv;
 }
+
+/** Completes a note on the values of an option, if the user may have typed one as `--json`. */
+export function jsonSpellingRemark(
+  command: string,
+  flag: string | undefined,
+  values: readonly string[],
+): string {
+  const mayBeJson = command === 'generate' && flag === '--format' && values.includes('json');
+  return mayBeJson ? ' (--json is short for --format json)' : '';
+}

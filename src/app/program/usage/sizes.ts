@@ -31,6 +31,12 @@ export async function positionalSizesHint(
   return (await context.dryRun(words)) && didYouMean([words], context);
 }
 
+/** Reads two numbers right after the command, as in `generate 4 1`, as n and f. */
+export function withSizeOptions(argv: readonly string[]): readonly string[] | undefined {
+  const [command = '', n = '', f = '', ...rest] = argv;
+  return NUMBER.test(n) && NUMBER.test(f) ? [command, '-n', n, '-f', f, ...rest] : undefined;
+}
+
 /** A longer number, or one that starts with 0, is more likely the inputs of an execution. */
 const NUMBER = /^[1-9]?\d$/;
 

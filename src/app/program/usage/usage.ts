@@ -9,13 +9,14 @@ import {
   NAMES_AFTER_CHAIN,
   otherCommand,
 } from '../../../commands/framework/input/other-command.js';
+import { withScenariosHint } from '../../../commands/framework/input/scenarios-hint.js';
 import { isExecution } from '../../../model/notation/parse.js';
 import { closest } from '../../../support/text/closest.js';
 import { shellWord } from '../../../support/text/shell.js';
 import { withCaretHint } from './lost-caret.js';
 import { withUnusedOutputs } from './overwrite.js';
 import { siblingHint, withOwnSelection } from './siblings.js';
-import { explainSizesHint, positionalSizesHint } from './sizes.js';
+import { explainSizesHint, positionalSizesHint, withSizeOptions } from './sizes.js';
 import { didYouMean, type UsageContext } from './suggestion.js';
 import {
   otherWayFor,
@@ -71,24 +72,6 @@ async function withStarterHint(
   const hint = `to start from a sample, run: sameview new ${starter}`;
   return new CommandError({ ...diagnostic, hint }, source);
 }
-
-/** The bundled scenarios are in a folder of the package, and not in the user's own. */
-async function withScenariosHint(
-  error: Error,
-  { files, dryRun }: UsageContext,
-): Promise<CommandError | undefined> {
-  if (!(error instanceof UnreadableError) || !SCENARIOS_FOLDER.test(error.path)) {
-    return undefined;
-  }
-  if ((await exists(files, error.path)) || !(await dryRun(['scenarios']))) {
-    return undefined;
-  }
-
-  const hint = 'to check the scenarios that come with sameview, run: sameview scenarios';
-  return new CommandError({ ...error.diagnostic, hint }, error.source);
-}
-
-const SCENARIOS_FOLDER = /^(\.[/\\])?scenarios[/\\]?$/;
 
 /** `grade FOLDER` has the submissions, but does not say what to grade them against. */
 async function withGradingHint(
@@ -179,7 +162,7 @@ export async function unknownCommand(
     (parent.parent ? undefined : await suggestCommand(name, rest, context.files)) ??
     (closestSpelling && [...pathOf(parent).split(' ').slice(1), closestSpelling, ...rest]);
   const hint =
-    (await didYouMean([suggested || undefined], context)) ??
+    (await didYouMean(suggested ? [suggested, withSizeOptions(suggested)] : [], context)) ??
     `run "${pathOf(parent)} --help" for a list of commands`;
   return usageError(`unknown command '${name}'`, hint);
 }
@@ -275,7 +258,7 @@ async function optionHint(
     (await explainSizesHint(command, typed, context)) ??
     (await didYouMean(suggestOption(command, argv, typed), context, value)) ??
     (await siblingHint(context));
-  return guess ?? otherWayFor(typed) ?? seeHelp;
+  return guess ?? otherWayFor(typed, command.name()) ?? seeHelp;
 }
 
 const MAY_BE_MISTYPED = [

@@ -7,6 +7,7 @@ import { CommandError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { performEach } from '../../framework/host/perform.js';
 import { sourceName } from '../../framework/input/input.js';
+import { withScenariosHint } from '../../framework/input/scenarios-hint.js';
 import { failedAnswer } from '../../framework/output/failed-answer.js';
 
 /** Why a file or folder has no verdict. */
@@ -32,7 +33,8 @@ export function attemptEach<Result>(
       if (error.source && error.text) {
         context.addSource(error.source, error.text);
       }
-      return { source: sourceName(path), error };
+      const explained = await withScenariosHint(error, context);
+      return { source: sourceName(path), error: explained ?? error };
     }
   });
 }

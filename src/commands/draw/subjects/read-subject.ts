@@ -46,6 +46,7 @@ export async function readSubject(
     return readTextbookNames(context, request, processes);
   }
   if (operands.length > 1) {
+    context.assertApplicable('writtenChain');
     const { readDefinedNames } = await import('./defined-names.js');
     return readDefinedNames(context, request);
   }
@@ -79,6 +80,7 @@ async function readProof(
       return generateChain(context, proof.options, request);
   }
 
+  context.assertApplicable('writtenChain');
   if (asksForStructure(request.figure)) {
     const { readStructure } = await import('./annotated-chain.js');
     return readStructure(context, proof, request);

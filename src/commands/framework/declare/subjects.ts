@@ -5,6 +5,8 @@
 export const SUBJECTS = {
   generated: ['applies only to a file', 'name a file, or remove the option'],
   file: ['cannot be used with a file', 'remove the option, or pass -n and -f instead of the file'],
+  /** A chain that is drawn from a file, standard input or the command line. */
+  writtenChain: ['applies only to a generated chain'],
   executions: ['requires a chain'],
   shard: [
     'applies to whole chains, not to shards',

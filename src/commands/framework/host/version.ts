@@ -4,13 +4,14 @@ const load = createRequire(import.meta.url);
 
 /** Metadata written by the build. A build made without git has no commit. */
 interface Build {
+  readonly version: string;
   readonly commit?: string;
   readonly isClean?: boolean;
 }
 
-/** The version in package.json. */
+/** The version that was built. After `git pull`, package.json may have a later one. */
 export function version(): string {
-  return load('sameview/package.json').version;
+  return (load('#build') as Build).version;
 }
 
 /** What a bug report needs: the versions of sameview and Node, and the source commit. */

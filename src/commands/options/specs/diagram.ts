@@ -64,6 +64,7 @@ export const DIAGRAM_OPTIONS = {
     flags: '--process-names <names>',
     description: 'process names in order, such as "λ,q,r" or "p_0,…,p_{n-1}"',
     group: 'diagram',
+    multiple: 'commas',
     parse: namesOf,
   },
   firstProcess: {
@@ -76,6 +77,7 @@ export const DIAGRAM_OPTIONS = {
     flags: '--value-names <names>',
     description: 'names for the values, such as "abort,commit"',
     group: 'diagram',
+    multiple: 'commas',
     parse: namesOf,
   },
 } as const satisfies OptionTable;

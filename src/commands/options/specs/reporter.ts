@@ -1,4 +1,5 @@
 import { oneOf } from '../../framework/declare/option-spec.js';
+import type { OptionUse } from '../../framework/declare/option-traits.js';
 
 /** Listed apart from the reporters, so that those are loaded only if they are used. */
 const NAMES = ['human', 'json', 'github', 'sarif', 'junit', 'gradescope'] as const;
@@ -17,4 +18,8 @@ export const REPORTER = {
   common: ['check', 'verify', 'scenarios'],
   ...oneOf(NAMES),
   default: 'human',
+  whyIgnored: ({ options, form }: OptionUse) =>
+    options['reporter'] === 'human' && form.format === 'json' && options['json']
+      ? 'with --json'
+      : undefined,
 } as const;

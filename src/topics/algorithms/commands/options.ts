@@ -161,7 +161,7 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
           '--property <property>',
           'property to check (repeatable), as listed in "sameview help refute" (default: ' +
             'agreement, validity and termination)',
-          { group: 'problem', notFor: ['proofPage'] },
+          { group: 'problem', multiple: 'repeated', notFor: ['proofPage'] },
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
         [...STANDARD_PROPERTIES, 'all'],
       ),

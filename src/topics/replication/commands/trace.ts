@@ -82,7 +82,7 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
       option(
         '--parser <regex>',
         'regular expression for text logs, with a named group per field (repeatable)',
-        { group: 'log' },
+        { group: 'log', multiple: 'repeated' },
       ).argParser(collectParser),
     )
     .addOption(

@@ -88,8 +88,8 @@ const MAX_LISTED_SERVERS = 9;
 
 /** What an accepted trace shows, one sentence per line. */
 export function traceConclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
-  const { summary, passedOver, passedNames, remarks = [] } = verdict;
-  const shown = [...conclusion(summary, verdict.silentServers?.length), ...remarks];
+  const { passedOver, passedNames, remarks = [] } = verdict;
+  const shown = [...conclusion(verdict), ...remarks];
   if (passedOver === 0) return shown;
   const lines = groupedCount(passedOver, 'line');
   const such = passedNames.length === 0 ? '' : `, such as ${list(passedNames.map(quote))}`;
@@ -109,11 +109,13 @@ const WORDS = {
     ballot: 'term',
     slot: 'index',
     chosen: ['entry is committed', 'entries are committed'],
-    safety: 'No index has conflicting committed entries or executed commands',
+    safety: 'No index has conflicting committed entries',
   },
 } as const;
 
-function conclusion(summary: TraceSummary, silent = 0): readonly string[] {
+function conclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
+  const { summary, lacksCommands } = verdict;
+  const silent = verdict.silentServers?.length ?? 0;
   const { servers, events, ballots, protocol: key = 'paxos' } = summary;
   const { protocol, ballot, slot, chosen, safety } = WORDS[key];
   const heard = (silent > 0 ? `${servers - silent} of ` : '') + groupedCount(servers, 'server');
@@ -121,8 +123,10 @@ function conclusion(summary: TraceSummary, silent = 0): readonly string[] {
     return [
       `an excerpt of ${groupedCount(events, 'event')} from ${heard} ` +
         'shows no violation of the Raft rules.',
-      'Its lines have no double vote, second leader, falling term, entry with two values, or ' +
-        'repeated or conflicting execution.',
+      'Its lines have no double vote, second leader, falling term, ' +
+        (lacksCommands
+          ? 'or repeated execution.'
+          : 'entry with two values, or repeated or conflicting execution.'),
       'Not decided without the earlier events: whether elections and commits have a majority, ' +
         'leaders are up to date, logs match, all servers commit the same entries, entries are ' +
         'kept and executed without gaps, and snapshots, restarts and changes of voters are safe.',
@@ -132,7 +136,8 @@ function conclusion(summary: TraceSummary, silent = 0): readonly string[] {
       `${groupedCount(ballots, ballot)} ${plural(events, 'follows', 'follow')} ` +
       `the ${protocol} rules.`,
     `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${executedSlotsText(summary, slot)}.`,
-    `${safety} in this log. Other runs may still fail.`,
+    `${safety}${key === 'raft' && !lacksCommands ? ' or executed commands' : ''} in this log. ` +
+      'Other runs may still fail.',
   ];
 }
 

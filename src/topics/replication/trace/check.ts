@@ -19,6 +19,8 @@ export type TraceVerdict =
       readonly silentServers?: readonly string[];
       /** Those of several logs that have no event, if there are any. */
       readonly silentLogs?: readonly string[];
+      /** Set if no event has a command, so that none were compared. */
+      readonly lacksCommands?: true;
       /** Sentences that describe skipped lines and what could not be checked. */
       readonly remarks?: readonly string[];
     }
@@ -56,7 +58,13 @@ export async function newReader(settings: TraceSettings, isRecording = false) {
 
 export async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {
   const result = await read<ReadTrace>(chunks, () => reader);
-  if (result.kind === 'invalid') return result;
+  // An unknown key may be why a field or every event is missing.
+  const withUnknownKeys = (diagnostic: Diagnostic): Diagnostic => {
+    const hint = [diagnostic.hint ?? [], reader.mappingRemarks].flat().join('\n');
+    return hint === '' ? diagnostic : { ...diagnostic, hint };
+  };
+  if (result.kind === 'invalid')
+    return { ...result, diagnostic: withUnknownKeys(result.diagnostic) };
   const { verifier: judge, skipped: passedOver, header } = reader;
   const withRemarks = (unchecked: readonly string[]) => {
     const remarks = [...reader.remarks, ...unchecked];
@@ -66,20 +74,27 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
     return { ...result, kind: 'rejected', summary: judge?.checker.summary, ...withRemarks([]) };
   if (judge === undefined) throw new Error('a trace was read that has no header');
   const { summary } = judge.checker;
-  if (summary.events === 0)
-    return { kind: 'incomplete', diagnostic: passedOver.whyUnchecked(header?.mapping), summary };
+  if (summary.events === 0) {
+    const diagnostic = withUnknownKeys(passedOver.whyUnchecked(header?.mapping));
+    return { kind: 'incomplete', diagnostic, summary };
+  }
   const passed = { passedOver: passedOver.count, passedNames: [...passedOver.names] };
   const silentServers = reader.sources.silentServers(summary);
   const { silentLogs } = reader.sources;
+  const lacksCommands = summary.protocol === 'raft' && !reader.hasCommands;
   return {
     kind: 'accepted',
     summary,
     ...passed,
     ...(silentServers.length > 0 && { silentServers }),
     ...(silentLogs.length > 0 && { silentLogs }),
-    ...withRemarks(judge.unchecked),
+    ...(lacksCommands && { lacksCommands }),
+    ...withRemarks([...judge.unchecked, ...(lacksCommands && !reader.isEtcd ? [NO_COMMANDS] : [])]),
   };
 }
+
+const NO_COMMANDS =
+  'Not checked without "value": whether the servers store and execute the same commands.';
 
 /** Reads a trace header from a separate file. */
 export function readTraceHeader(chunks: TextSource): Promise<HeaderResult> {

@@ -32,6 +32,7 @@ import { fieldPosition, type LogRecord, RecordSplitter } from './record-splitter
 import { isRule, type TraceFault } from './rule.js';
 import { headerSchema } from './schema.js';
 import { SkippedLines } from './skipped-lines.js';
+import { unknownFieldRemarks } from './unknown-fields.js';
 import { UsageMistakes } from './usage-mistakes.js';
 import type { TraceVerifier } from './verifier.js';
 
@@ -96,6 +97,11 @@ export class TraceReader implements Reader<ReadTrace> {
   history: RaftHistory | undefined;
   /** The event at which the check stopped. */
   halt: Halt | undefined;
+  /** Whether any event so far has a command. In a Raft log, they are optional. */
+  hasCommands = false;
+  isEtcd = false;
+  /** Sentences on the keys in the header's mapping that have no effect. */
+  mappingRemarks: readonly string[] = [];
   #remarksAtHalt: readonly string[] | undefined;
   /** Raft only: looks for logging mistakes that would explain a fault, to give a better hint. */
   #mistakes: UsageMistakes | undefined;
@@ -169,6 +175,7 @@ export class TraceReader implements Reader<ReadTrace> {
     const remark = this.#commits?.remark;
     return (
       this.#remarksAtHalt ?? [
+        ...this.mappingRemarks,
         ...this.sources.remarks,
         ...this.skipped.remarks,
         ...(remark ? [remark] : []),
@@ -212,6 +219,7 @@ export class TraceReader implements Reader<ReadTrace> {
     if (!this.#commits && (this.settings.excerpt || this.header?.excerpt))
       return invalid('trace.protocol', { line: record.line, column: 1 }, NO_EXCERPTS);
     this.#hasEvents = true;
+    this.hasCommands ||= 'value' in logged.event;
     this.sources.add(logged.event, record.line);
     this.#commits?.observe(logged.event as RaftEvent, record.line);
     this.#lateStart?.observe(logged as Logged<RaftEvent>);
@@ -260,6 +268,7 @@ export class TraceReader implements Reader<ReadTrace> {
       ...(fileStarts && { order: 'servers' as const }),
     };
     this.header = header;
+    this.mappingRemarks = unknownFieldRemarks(header);
     this.#records.use(header.mapping);
     this.#eventReader = eventReader(header, this.skipped, this.sources);
     if (header.protocol === 'raft') {
@@ -279,6 +288,7 @@ export class TraceReader implements Reader<ReadTrace> {
 
   /** An etcd trace needs no header, because servers are added as they appear. */
   #beginEtcd(): void {
+    this.isEtcd = true;
     this.#firstRecordError = undefined;
     this.#mistakes = undefined;
     this.#lateStart = undefined;

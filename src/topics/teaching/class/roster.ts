@@ -1,4 +1,5 @@
 import type { Invalid } from '../../../support/input/diagnostic.js';
+import { editDistance } from '../../../support/text/closest.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import type { SheetTexts } from '../texts/en.js';
@@ -30,6 +31,8 @@ export interface Roster {
   readonly variants: number;
   /** True if the file names the variant of every student, so that its order does not matter. */
   readonly isSettled: boolean;
+  /** On the columns that may be meant to give the variants, but do not. */
+  readonly notes: readonly string[];
 }
 
 interface EnrolledStudent extends Student {
@@ -91,7 +94,21 @@ export function rosterOf(
     students,
     variants: Math.max(...students.map((it) => it.variant)),
     isSettled,
+    notes: variantColumnNotes(headerRow.cells, fields),
   };
+}
+
+function variantColumnNotes(
+  headers: readonly string[],
+  fields: readonly (RosterField | undefined)[],
+): readonly string[] {
+  const first = fields.indexOf('variant');
+  return headers.flatMap((header, i) => {
+    if (fields[i] === 'variant' && i > first)
+      return `the variant in column ${i + 1} counts only if column ${first + 1} is empty`;
+    const isMisspelt = fields[i] === undefined && editDistance(keyOf(header), 'variant') <= 2;
+    return isMisspelt ? `the column ${quote(header)} is ignored; did you mean "variant"?` : [];
+  });
 }
 
 /** Formats the roster with each student's variant, so that it can be read back later. */

@@ -1,8 +1,10 @@
 import { CommandError } from '../../../commands/framework/command-error.js';
+import type { Context } from '../../../commands/framework/host/context.js';
 import { type Files, reasonOf, unreadable } from '../../../commands/framework/host/files.js';
 import { GrowingBuffer } from '../../../support/input/bytes.js';
 import type { Invalid } from '../../../support/input/diagnostic.js';
 import { tooLong } from '../../../support/input/lines.js';
+import { visible } from '../../../support/text/escape.js';
 import { type Roster, rosterOf } from '../class/roster.js';
 import { readTable, type SavedTable } from '../class/table.js';
 import type { SheetChoice } from './sheet-options.js';
@@ -17,6 +19,15 @@ export async function rosterFor(
 ): Promise<Roster | undefined> {
   if (roster === undefined) return undefined;
   return throwIfInvalid(rosterOf(await readTableFile(files, roster), variants), roster);
+}
+
+/** Prints the notes on the columns of the `--roster` file. */
+export async function noteRosterColumns(
+  context: Context,
+  roster: Roster | undefined,
+  { roster: path = '' }: SheetChoice,
+): Promise<void> {
+  for (const note of roster?.notes ?? []) await context.note(`${visible(path)}: note: ${note}\n`);
 }
 
 /**

@@ -1,7 +1,13 @@
 import { bytesOf } from '../../../support/input/bytes.js';
 import { escapeXml } from '../../../support/text/escape.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import { choiceWord, chosenProcess, firstInAnswers, type Question } from '../exercise.js';
+import {
+  choiceWord,
+  chosenProcess,
+  type Exercise,
+  firstInAnswers,
+  type Question,
+} from '../exercise.js';
 import { prose, type Wording } from '../prose.js';
 import { checkDigits } from '../salted-seed.js';
 import type { Worksheet } from '../worksheet.js';
@@ -36,6 +42,11 @@ function category(names: readonly string[]): string {
   return `<question type="category"><category>${text}</category></question>`;
 }
 
+/** The chain that an exercise asks for, unless Moodle can grade the exercise itself. */
+export function essayOf({ questions, chain }: Exercise): Exercise['chain'] {
+  return questions.length === 0 ? chain : undefined;
+}
+
 function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
   const exercise = sheet.exercises[index]!;
   const { title, task, quizTask = task, table, questions, chain } = exercise;
@@ -43,7 +54,7 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   const asked = pictureOf(exercise, sheet, { ...style, isSolved: false });
   const answer = solutionOf(exercise, sheet);
   const named = (text: Wording) => prose(text, naming);
-  const essay = questions.length === 0 ? chain : undefined;
+  const essay = essayOf(exercise);
   const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
   const file = `exercise-${index + 1}-${id}.svg`;
   const alt = asked && escapeXml(alternativeText(asked, sheet.texts));

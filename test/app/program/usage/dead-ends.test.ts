@@ -27,6 +27,11 @@ test.each([
   expect([exit, stderr]).toEqual([2, expect.stringContaining(hint)]);
 });
 
+test('verify gives the same hint for the bundled scenarios, in its report', async () => {
+  const { exit, stdout } = await sameview('verify scenarios');
+  expect([exit, stdout]).toEqual([2, expect.stringContaining('run: sameview scenarios')]);
+});
+
 test('a missing file in a folder of scenarios is only a missing file', async () => {
   const { stderr } = await sameview('check scenarios/a.chain');
   expect(stderr).toMatch(/no such file or folder\n$/);

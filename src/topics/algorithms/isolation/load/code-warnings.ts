@@ -23,7 +23,7 @@ export interface Flag {
 }
 
 /** A function that neither sameview nor the user's own code calls. */
-export interface UnusedFunction {
+interface UnusedFunction {
   readonly name: string;
   /** The name with its place, such as `Process.recieve`. */
   readonly label: string;

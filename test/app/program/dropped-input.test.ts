@@ -1,0 +1,150 @@
+import type { Option } from '@commander-js/extra-typings';
+import { describe, expect, test } from 'vitest';
+import { shellHost } from '../../../src/app/cli/node-host.js';
+import { parseCommandLine } from '../../../src/app/program/parse-command-line.js';
+import { repeatedOptionNotes } from '../../../src/app/program/repeated-options.js';
+import type { UsageContext } from '../../../src/app/program/usage/suggestion.js';
+import { traitsOf } from '../../../src/commands/framework/declare/option.js';
+import { everyCommand } from '../../commands/every-command.js';
+import { sharedFolder, writerIn } from '../../folder.js';
+import { testIo } from '../../io.js';
+import { sameview } from '../cli/sameview.js';
+
+const write = writerIn(sharedFolder());
+const SAMPLES = '3 2 1 0 5 0.5 1/2 2/2 witness next uncoordinated coordinated'.split(' ');
+const PARSERS = ['(?<event>a)(?<host>b)(?<clock>c)', '(?<event>d)(?<host>e)(?<clock>f)'];
+
+/** Two values that the option accepts, unless it has only one. */
+function valuesFor({ argChoices, parseArg, flags }: Option): readonly string[] {
+  const accepts = (text: string) => {
+    try {
+      parseArg?.(text, undefined);
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  return (argChoices ?? (flags.includes('regex') ? PARSERS : SAMPLES)).filter(accepts).slice(0, 2);
+}
+
+test('if any option is given twice, both values count or there is a note', async () => {
+  const { commands: hostCommands } = await shellHost(testIo());
+  let tried = 0;
+  for (const [name, command] of await everyCommand()) {
+    const operands = command.registeredArguments
+      .filter((it) => it.required)
+      .map((it) => it.argChoices?.[0] ?? 'a');
+    for (const option of command.options.filter((it) => it.required)) {
+      const values = valuesFor(option);
+      if (option.argChoices?.length === 1) continue;
+      const mandatory = command.options
+        .filter((it) => it.mandatory && it.name() !== option.name())
+        .map((it) => `${it.long}=1`);
+      const twice = values.flatMap((value) => [option.long ?? '', value]);
+      const argv = [...name.split(' '), ...operands, ...mandatory, ...twice];
+
+      const parsed = await parseCommandLine(argv, {} as UsageContext, hostCommands);
+      if (parsed.kind !== 'action') throw new Error(`cannot parse ${argv.join(' ')}`);
+      const notes = repeatedOptionNotes(parsed.action.occurrences, undefined);
+      const kept = [parsed.action.command.getOptionValue(option.attributeName())].flat();
+      const collects = option.variadic || traitsOf(option).multiple === 'repeated';
+      expect.soft(values, argv.join(' ')).toHaveLength(2);
+      expect.soft(notes, argv.join(' ')).toHaveLength(collects ? 0 : 1);
+      expect.soft(kept.length === 2, argv.join(' ')).toBe(collects);
+      tried++;
+    }
+  }
+  expect(tried).toBeGreaterThan(300);
+});
+
+describe('a note names what has no effect, and the result stays the same', () => {
+  const chain = write('a.chain', 'n=3 f=1\nα^0 ~ α_1^0\n');
+  const run = write('a.run', 'p0: [] a!\np1: a? []\np2: []\n');
+  const question = 'draw -n 3 -f 1 --strip 0..1 --blank-witnesses';
+  const sheet = 'worksheet --edition 4 --seed 7 --salt s --format moodle --exercises witness,line';
+
+  test.each([
+    [`recover ${run}`, '--crash p0', '--crash p2', /p0 is ignored.*write --crash p0,p2\n/],
+    ['check -f 1', '--n 4', '-n 3', /-n is given more than once, so 4 is ignored and only 3/],
+    ['check -f 1', '-n 3', '-n 03', /^$/],
+    ['generate -n 3 -f 1', '--format proof', '--json', /proof is ignored.*--json is short/],
+    ['check -n 3 -f 1', '--json', '--reporter junit', /--json has no effect with --reporter junit/],
+    ['check -n 3 -f 1', '--reporter human', '--json', /--reporter has no effect with --json/],
+    ['check -n 3 -f 1', '--json', '--reporter json', /^$/],
+    [`draw ${chain}`, '--strategy short', '--no-legend', /--strategy is ignored/],
+    [sheet, '--points 10,2 --partial', '--first 0', /--points and --partial have no effect/],
+  ])('%s %s %s', async (command, dropped, kept, note) => {
+    const [given, plain] = [
+      await sameview(`${command} ${dropped} ${kept}`),
+      await sameview(`${command} ${kept}`),
+    ];
+    expect(given.stderr.replace(plain.stderr, '')).toMatch(note);
+    expect([given.exit, given.stdout]).toEqual([plain.exit, plain.stdout]);
+  });
+
+  test.each([
+    ['--solution --blank', /--solution has no effect on the diagrams/],
+    ['--caption Aufgabe', /--caption replaces the question's task/],
+    ['--caption Lösung --solution', /^$/],
+  ])('a question with %s', async (options, note) => {
+    expect(await sameview(`${question} ${options}`)).toMatchObject({
+      exit: 0,
+      stderr: expect.stringMatching(note),
+    });
+  });
+
+  test.each([
+    ['name,varient', /the column "varient" is ignored; did you mean "variant"/],
+    ['name,variant,Variante', /the variant in column 3 counts only if column 2 is empty/],
+    ['name,variant,number', /^(?!.*note)/s],
+  ])('a roster with the columns %s', async (header, note) => {
+    const roster = write(
+      'class.csv',
+      `${header}\n${header.replace('name', 'Ina').replace(/,\w+/g, ',1')}\n`,
+    );
+    const { exit, stderr } = await sameview(`${sheet} --roster ${roster}`);
+    expect([exit, stderr]).toEqual([0, expect.stringMatching(note)]);
+  });
+});
+
+describe("a log's mapping", () => {
+  const log = write(
+    'app.log',
+    [
+      '{"event":"lead","node":"a","term":1}',
+      '{"event":"append","node":"a","index":1,"term":1,"cmd":"x=5"}',
+    ].join('\n'),
+  );
+  const trace = (fields: object) => {
+    const format = { format: 'sameview/replication-trace', version: 1, protocol: 'raft' };
+    const header = JSON.stringify({ ...format, servers: ['a'], mapping: { fields } });
+    return sameview(`replicate trace ${log} --header ${write('header.json', header)}`);
+  };
+
+  test('claims nothing about commands that it does not find', async () => {
+    const { exit, stdout } = await trace({ server: 'node', value: 'command' });
+    expect([exit, stdout]).toEqual([0, expect.stringContaining('Not checked without "value"')]);
+    expect(stdout).not.toContain('executed commands');
+
+    const found = await trace({ server: 'node', 'append.value': 'cmd' });
+    expect(found.stdout).toContain('executed commands');
+    expect(found.stdout).not.toMatch(/Not checked|unknown key/);
+  });
+
+  test.each([
+    [{ server: 'node', vaule: 'cmd' }, 0, /"vaule".*nearest known key is "value"/],
+    [{ servr: 'node' }, 2, /"servr".*nearest known key is "server"/],
+  ])('names the unknown key in %j', async (fields, code, note) => {
+    const { exit, stdout } = await trace(fields);
+    expect([exit, stdout]).toEqual([code, expect.stringMatching(note)]);
+  });
+});
+
+test.each([
+  ['scenarios slide', /did you mean "sameview scenarios slides"/],
+  ['chain 4 1', /did you mean "sameview generate -n 4 -f 1"/],
+  ['worksheet --agreement 2', /hint: run "sameview worksheet --help"/],
+  ['check --agreement 2', /states its own k/],
+])('%s gets a hint that fits', async (line, hint) => {
+  expect((await sameview(line)).stderr).toMatch(hint);
+});
