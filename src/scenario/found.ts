@@ -10,8 +10,10 @@ export interface ScenarioSearch {
   readonly broken: readonly BrokenScenario[];
   /** The files and comments that look as if they were checked, but are not. */
   readonly unchecked: readonly Notice[];
-  /** The documents, backups and broken links that may hide a proof. They never fail. */
+  /** The documents, backups, empty folders and the like that may hide a proof. They never fail. */
   readonly skipped: readonly SkippedFile[];
+  /** The comments that have no effect, but that earlier releases accepted. They never fail. */
+  readonly notes: readonly Notice[];
   readonly warnings: readonly Warning[];
 }
 

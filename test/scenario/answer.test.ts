@@ -27,6 +27,7 @@ function answerFor(
     broken,
     unchecked: [],
     skipped: [],
+    notes: [],
     warnings,
   };
   return scenariosAnswer({ search, replayed, overlooked: [] }, { timeout: 1, ...options });

@@ -4,7 +4,7 @@ import { MemoryFiles } from '../../../../src/commands/framework/host/memory-file
 
 test('the search for scenarios skips an unreadable file, but does not hide a bug', async () => {
   const files = new MemoryFiles([]);
-  const advice = () => scenarioAdvice({ files }, '.', [{ path: 'a.chain' }]);
+  const advice = () => scenarioAdvice({ files }, '.', [{ path: 'a.chain', kind: 'proof' }]);
   expect(await advice()).toBeUndefined();
 
   vi.spyOn(files, 'read').mockImplementation(() => {

@@ -1,0 +1,60 @@
+import { utf16Of } from '../../../support/input/encoding/encoding.js';
+import type { Chunks } from '../../../support/input/input.js';
+import {
+  type Declaration,
+  findDeclaration,
+  indexOfJsonProof,
+  mayDeclareFormat,
+} from '../../../support/input/recognition/declaration.js';
+
+/** What one pass over a file reveals. */
+export interface FileContents {
+  /** The first bytes, which are all bytes of a small file. */
+  readonly start: Uint8Array;
+  readonly startText: string;
+  /** The format that the file states for itself, in a header or in a JSON field. */
+  readonly declaration: Declaration | undefined;
+  /** Whether a JSON proof occurs in it, if only among other text. */
+  readonly hasJsonProof: boolean;
+}
+
+/** How much of a file is searched for a proof. A gate must search all of it. */
+export type SearchDepth = 'whole file' | 'start';
+
+/** As many bytes as Git inspects to tell text from binary data. */
+const START_BYTES = 8000;
+
+/** Enough characters to hold a JSON field that a chunk has cut in two. */
+const OVERLAP = 100;
+
+/** Reads a file once, and keeps only its first chunk in memory. The chunks may share a buffer. */
+export async function scanContents(chunks: Chunks, depth: SearchDepth): Promise<FileContents> {
+  const reader =
+    Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
+  try {
+    const first: Uint8Array = (await reader.next()).value ?? new Uint8Array();
+    const start = new Uint8Array(depth === 'start' ? first.subarray(0, START_BYTES) : first);
+    const decoder = new TextDecoder(utf16Of(start) ?? 'utf-8');
+    const startText = decoder.decode(start);
+    let hasJsonProof = indexOfJsonProof(startText) >= 0;
+
+    let next = depth === 'start' ? undefined : await reader.next();
+    async function* fromStart(): AsyncGenerator<Uint8Array> {
+      yield start;
+      let text = startText;
+      for (; next && !next.done; next = await reader.next()) {
+        text = text.slice(-OVERLAP) + decoder.decode(next.value);
+        hasJsonProof ||= indexOfJsonProof(text) >= 0;
+        yield next.value;
+      }
+    }
+
+    // The search for a declaration costs more than reading the file, and most files have none.
+    const hasMore = next !== undefined && !next.done;
+    const needsSearch = hasMore || mayDeclareFormat(startText);
+    const declaration = needsSearch ? await findDeclaration(fromStart()) : undefined;
+    return { start, startText, declaration, hasJsonProof };
+  } finally {
+    await reader.return?.();
+  }
+}
