@@ -44,6 +44,23 @@ export function fileNames(students: readonly Student[], what: string, suffix: st
   });
 }
 
+/** Returns a test of whether another one of these students has the same name. */
+export function namesakeTest(
+  students: readonly Pick<Student, 'name'>[],
+): (student: Pick<Student, 'name'>) => boolean {
+  const byName = groupBy(students, ({ name }) => name);
+  return ({ name }) => (byName.get(name)?.length ?? 0) > 1;
+}
+
+/** How a report tells apart students with the same name. */
+export function withIdentifier(name: string, identifier: string): string {
+  return identifier === '' ? name : `${name} [${identifier}]`;
+}
+
+export function identifierOf({ participant, account, number, logins }: Student): string {
+  return participant ? `Participant ${participant}` : (number ?? logins?.[0] ?? account ?? '');
+}
+
 /** Some file systems ignore case and Unicode normalisation when comparing names. */
 export function foldCase(name: string): string {
   return name.normalize().toLowerCase();

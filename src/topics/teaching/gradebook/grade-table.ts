@@ -1,5 +1,5 @@
 import { type CsvCell, csvRow, withoutFormatCharacters } from '../../../support/text/escape.js';
-import type { Student } from '../class/student.js';
+import { identifierOf } from '../class/student.js';
 import { dialectFor, spreadsheet } from '../class/table.js';
 import type { Assignment } from '../grading/assignment.js';
 import {
@@ -87,8 +87,4 @@ function commentCell(
   }
   const computed = firstErrors(assignment, grades);
   return isHtml ? linesHtml(computed) : computed;
-}
-
-export function identifierOf({ participant, account, number, logins }: Student): string {
-  return participant ? `Participant ${participant}` : (number ?? logins?.[0] ?? account ?? '');
 }

@@ -7,6 +7,7 @@ import {
   maxPoints,
   pointsOf,
   proposedPoints,
+  type StudentGrades,
   totalOf,
 } from '../grading/grade.js';
 import { sumOf } from '../points.js';
@@ -57,18 +58,24 @@ function submissionData(grade: Grade): object {
   };
 }
 
+type NameOf = (student: StudentGrades) => string;
+
+function plainName({ student }: StudentGrades): string {
+  return student.name;
+}
+
 interface Entry {
   readonly student: string;
   readonly grade: Grade;
 }
 
 /** Statistics for the students who submitted something. */
-export function summaryOf({ assignment, students }: Gradebook) {
+export function summaryOf({ assignment, students }: Gradebook, nameOf: NameOf = plainName) {
   const present = students.filter((it) => !it.isAbsent);
   const parts = assignment.parts.map(({ name, points }, i) => ({
     part: name,
     of: points,
-    entries: present.map((it) => ({ student: it.student.name, grade: it.grades[i]! })),
+    entries: present.map((it) => ({ student: nameOf(it), grade: it.grades[i]! })),
   }));
   const wrong = parts.map(({ part, entries }) => ({
     part,
@@ -107,10 +114,10 @@ export function summaryOf({ assignment, students }: Gradebook) {
 }
 
 /** The students whose answers need review for the same reason, the largest group first. */
-export function reviewGroups({ students }: Gradebook) {
+export function reviewGroups({ students }: Gradebook, nameOf: NameOf = plainName) {
   const open = students.flatMap((own) =>
     gradesToReview(own).flatMap(({ part, review }) =>
-      review ? [{ part: part!.name, ...review, student: own.student.name }] : [],
+      review ? [{ part: part!.name, ...review, student: nameOf(own) }] : [],
     ),
   );
   return [...groupBy(open, ({ part, title }) => `${part} ${title}`).values()]

@@ -3,7 +3,7 @@ import type { Hints } from '../../../proof/faults/explain-fault.js';
 import type { Code } from '../../../support/input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { SeatMatch } from '../class/seating.js';
-import type { Student } from '../class/student.js';
+import { identifierOf, namesakeTest, type Student, withIdentifier } from '../class/student.js';
 import { shareOf, sumOf } from '../points.js';
 import type { SubmittedFile } from '../submissions/submission.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
@@ -198,6 +198,8 @@ export interface StudentGrades {
   /** One grade per part, in order, followed by those for files that match no part. */
   readonly grades: readonly Grade[];
   readonly variant?: number;
+  /** True if another student in the gradebook has the same name. */
+  readonly hasNamesake?: boolean;
   /** True if the student is on the roster but submitted no files. */
   readonly isAbsent: boolean;
   /** True if the student submitted files but is not on the roster. */
@@ -260,4 +262,22 @@ export function knownSum(points: readonly (number | undefined)[]): number | unde
 /** The answers that still need manual review. */
 export function gradesToReview({ grades, override }: StudentGrades): readonly Grade[] {
   return override?.total === undefined ? grades.filter((it) => pointsOf(it) === undefined) : [];
+}
+
+/** Marks the students who share their name, for `labelOf`. */
+export function withNamesakes(book: Gradebook): Gradebook {
+  const hasNamesake = namesakeTest(book.students.map(({ student }) => student));
+  const students = book.students.map((it) => ({ ...it, hasNamesake: hasNamesake(it.student) }));
+  return { ...book, students };
+}
+
+/**
+ * What the report calls a student: the name, and the identifier if the name is not unique.
+ * @param shorten is applied to the name only
+ */
+export function labelOf(
+  { student, hasNamesake }: StudentGrades,
+  shorten: (name: string) => string = (name) => name,
+): string {
+  return withIdentifier(shorten(student.name), hasNamesake ? identifierOf(student) : '');
 }

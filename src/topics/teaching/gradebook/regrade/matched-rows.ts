@@ -1,7 +1,7 @@
+import { identifierOf } from '../../class/student.js';
 import type { Assignment } from '../../grading/assignment.js';
 import type { Gradebook, StudentGrades } from '../../grading/grade.js';
 import { firstErrors } from '../feedback.js';
-import { identifierOf } from '../grade-table.js';
 import { computedCellOf } from './computed-cell.js';
 import type { EarlierRow, EarlierTable } from './earlier-table.js';
 import { editsIn, type FreshResult, type RowEdits } from './row-edits.js';
