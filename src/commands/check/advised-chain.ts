@@ -31,7 +31,7 @@ export async function advisedAnswer(
       ? await rejectedAnswer(file, chain, advice, requirement, wording)
       : verdictOn(file, chain, requirement, wording);
 
-  const note = settings.next && noteOnNextLine(file, advice, verdict, settings);
+  const note = settings.next && noteOnNextLine(file, advice, settings);
   if (note) {
     await context.note(`note: ${note}\n`);
   }
@@ -54,20 +54,12 @@ function adviceRequestFor(file: InputFile, settings: CheckerSettings): AdviceReq
   return { searchesFix, addsStatement, plans: next ? 'line' : 'goals' };
 }
 
-/** Says why `--next` shows neither a line nor a fix, or what its line cannot repair. */
+/** Says why `--next` shows neither a line nor a fix. */
 function noteOnNextLine(
   file: InputFile,
   advice: Advice,
-  { data }: CheckerAnswer,
   { hints }: CheckerSettings,
 ): string | undefined {
-  const [error] = data.diagnostics;
-  if (advice.kind === 'next-line' && error?.at && error.code.startsWith('execution.')) {
-    return (
-      `the execution on line ${error.at.line} does not exist in this model, so no added ` +
-      'line can lead to it; change it or delete it'
-    );
-  }
   if (advice.kind !== 'none') {
     return undefined;
   }

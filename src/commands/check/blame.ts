@@ -1,9 +1,9 @@
+import { breakOffAdvice } from '../../proof/advice/break-off.js';
 import type { Diagnosis } from '../../proof/advice/diagnosis.js';
-import { checkAgain } from '../../proof/check/check-again.js';
-import type { RejectedChain } from '../../proof/check/checked-chain.js';
-import { isForbiddenGap, positionOf, underlyingFault } from '../../proof/faults/faults.js';
-import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';
-import type { Diagnostic, Position } from '../../support/input/diagnostic.js';
+import { decideForbiddenGap } from '../../proof/check/decide-gap.js';
+import { isForbiddenGap, underlyingFault } from '../../proof/faults/faults.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { capitalize } from '../../support/text/capitalize.js';
 import type { VerdictSettings } from './request.js';
 import type { Requirement } from './requirement.js';
 
@@ -27,37 +27,23 @@ export async function blameGap(
     return undefined;
   }
 
-  const gap = hints === 'all' ? await decidedGapAt(shown, positionOf(fault)) : undefined;
+  const gap = hints === 'all' ? await decideForbiddenGap(shown, fault) : undefined;
   if (gap?.noChain?.code === 'chain.not-connected') {
     return undefined;
   }
 
   const summary = 'the proof is unfinished, because it has a gap';
-  const isTrue = gap !== undefined && gap.noChain === undefined;
   // `check` forbids gaps only where someone may be grading, so it does not give the answer away.
-  if (!isTrue || !isWholeBound || cause || diagnostic.fix) {
+  if (!gap?.isTrue || !isWholeBound || cause || diagnostic.fix) {
     return { diagnostic, summary };
   }
 
-  const hint =
-    'links connect the two sides of this gap, but a finished proof must list them; ' +
-    'write them out, or let "sameview expand" fill them in';
+  const [breakOff, addition] = breakOffAdvice(gap.statements);
+  const hint = addition
+    ? `${breakOff}. ${capitalize(addition)}, or let "sameview expand" write out every link`
+    : 'links connect the two sides of this gap, but a finished proof must list them; ' +
+      'write them out, or let "sameview expand" fill them in';
   return { diagnostic: { ...diagnostic, hint }, summary };
-}
-
-/** Checks the text as a sketch, and returns what is then known about one of its gaps. */
-async function decidedGapAt(
-  { source }: RejectedChain,
-  at: Position | undefined,
-): Promise<DecidedGap | undefined> {
-  if (source === undefined || at === undefined) {
-    return undefined;
-  }
-
-  const requirements = { ...source.options.requirements, claim: undefined };
-  const { gaps } = await checkAgain(source, { requirements, gaps: 'decide', all: false });
-  const instances = gaps.filter((gap) => gap.at.line === at.line && gap.at.column === at.column);
-  return instances.find((gap) => gap.noChain) ?? instances[0];
 }
 
 /** Adds a clause to a diagnostic's hint. */

@@ -19,6 +19,7 @@ import {
   type PatternInstance,
 } from './instantiate.js';
 import { type ExecutionPattern, formatName, type NamePattern } from './pattern.js';
+import { nameRangeHint } from './range-hint.js';
 import { boxAround, intersection, MAX_PARTS, type Region, substituted } from './region.js';
 import { hasTextbookExecution, namesHint, textbookExecution } from './textbook-name.js';
 
@@ -245,7 +246,9 @@ export class Definitions implements PatternContext {
     const own = family.length > 1 ? "its family's definitions, from" : 'its definition on';
     const why = (): Explanation => ({
       message: `there is no execution ${formatName(name)} with n=${model.n}`,
-      hint: isOwn ? `see ${own} line ${family[0]!.line}` : namesHint(model),
+      hint: isOwn
+        ? `see ${own} line ${family[0]!.line}`
+        : (nameRangeHint(name, values, model) ?? namesHint(model)),
     });
     const cause = (): string =>
       isOwn

@@ -143,7 +143,7 @@ export function failureOf(
   if (!isWithin(rounds, 1, model.rounds))
     return outside(failure.rounds, rounds, [1, model.rounds], (found) => ({
       code: 'execution.round-range',
-      path: [],
+      path: failure.sign === '@' ? [] : ['omissions'],
       process,
       found,
     }));

@@ -107,6 +107,7 @@ export function nameOrNotation(execution: Execution, names: Names): string {
   return textbookNameOf(execution) ?? truncatedNotation(execution, names);
 }
 
+/** Says which of the textbook's names exist, in the numbers of one model. */
 export function namesHint({ n, rounds }: NamedModel): string {
   return rounds !== 0
     ? `use α^0 to α^${n}, or α_j^i or β_j^i with i and j up to ${n - 1}`

@@ -12,6 +12,10 @@ export interface FaultCause {
   readonly isSecondChoice?: true;
   /** Set if the reason is worth knowing above any edit, and not only above one that adds links. */
   readonly isAlwaysNamed?: true;
+  /** Set if the line itself must change, so that added links would lead away from the proof. */
+  readonly needsChange?: true;
+  /** The processes of which the hint asks to restore one. A plan must then do that first. */
+  readonly toRestore?: readonly number[];
   /** Set if no edit can help, so that any fix would lead away from the proof. */
   readonly isBeyondFix?: true;
 }

@@ -20,12 +20,15 @@ import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, draftOf, type FaultyDraft, lineNamingPn, linesIn } from '../fix/draft.js';
 import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
+import { leftoverCrashCause } from './leftover-crash.js';
 import { colonCause } from './list-sign.js';
 import { fewerRoundsCause, noProofCause } from './other-size.js';
 import { forgottenReceiverCause, withReceiverAsWitness } from './receivers.js';
+import { reversedInputsCause } from './reversed-inputs.js';
 import { secondCrashCause } from './second-crash.js';
 import { skippedBetaCause } from './skipped-beta.js';
 import { slideNotationHint } from './slide-notation.js';
+import { unknownProcessCause } from './unknown-process.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
 export async function causesOf(
@@ -72,9 +75,12 @@ function plainCause(hint: string | undefined): FaultCause | undefined {
 async function causeInWholeText(draft: FaultyDraft): Promise<FaultCause | undefined> {
   return (
     secondCrashCause(draft) ??
+    unknownProcessCause(draft) ??
     (await noProofCause(draft)) ??
     (await fewerRoundsCause(draft)) ??
     (await colonCause(draft)) ??
+    leftoverCrashCause(draft) ??
+    reversedInputsCause(draft) ??
     skippedBetaCause(draft) ??
     forgottenReceiverCause(draft)
   );
@@ -179,14 +185,13 @@ function unrestoredCause(
   const next = [...later].find((it) => !earlier.has(it));
   if (next === undefined || earlier.size === 0 || earlier.size < model!.f) return undefined;
   const dropped = [...earlier].filter((it) => !later.has(it));
+  const toRestore = dropped.length > 0 ? dropped : [...earlier];
   const name = list(
-    (dropped.length > 0 ? dropped : [...earlier]).map((it) => `p${it + first}`),
+    toRestore.map((it) => `p${it + first}`),
     'or',
   );
-  return causeWith(
-    `${name} was not restored`,
-    `before p${next + first} fails, deliver its lost messages again, one at a time`,
-  );
+  const remedy = `before p${next + first} fails, deliver its lost messages again, one at a time`;
+  return { ...causeWith(`${name} was not restored`, remedy), toRestore };
 }
 
 /** An input changes while others still hear its process. */

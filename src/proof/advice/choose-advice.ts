@@ -3,7 +3,14 @@ import { once } from '../../support/collections/lazy.js';
 import type { Diagnostic, Fix } from '../../support/input/diagnostic.js';
 import type { CheckedChain, RejectedChain } from '../check/checked-chain.js';
 import type { NextStep } from '../next/next-step.js';
-import { type Continuation, continuationOf, stopsShort } from '../next/plan-next-step.js';
+import {
+  type Continuation,
+  continuationOf,
+  ERROR_FIRST,
+  type PlanRequest,
+  stopsShort,
+} from '../next/plan-next-step.js';
+import type { FaultCause } from './cause.js';
 import type { Diagnosis } from './diagnosis.js';
 import type { FixedError } from './error-fix.js';
 
@@ -96,7 +103,25 @@ async function continuationFor(
   { plans, errorIndex = 0 }: AdviceRequest,
 ): Promise<Continuation> {
   const isWanted = plans === 'line' || (plans === 'goals' && stopsShort(chain));
-  return isWanted && errorIndex === 0 ? continuationOf(chain, { withLine: plans === 'line' }) : {};
+  return isWanted && errorIndex === 0 ? planAfterHint(chain, { withLine: plans === 'line' }) : {};
+}
+
+/** Says how a chain can go on, unless that would contradict the hint for its first error. */
+export async function planAfterHint(
+  chain: DiagnosedChain,
+  request: PlanRequest,
+): Promise<Continuation> {
+  const continuation = await continuationOf(chain, request);
+  const cause = chain.status === 'rejected' ? chain.diagnosis.causes[0] : undefined;
+  const { next } = continuation;
+  return cause && next && contradicts(next, cause) ? { obstacle: ERROR_FIRST } : continuation;
+}
+
+function contradicts({ goals }: NextStep, { needsChange, toRestore }: FaultCause): boolean {
+  if (toRestore) {
+    return !goals.some(({ kind, process }) => kind === 'restore' && toRestore.includes(process));
+  }
+  return needsChange === true;
 }
 
 /** Chooses between the fix for a rejected chain's error and its next line. */

@@ -33,7 +33,7 @@ export async function errorFix(
     return withHintedFix(diagnostic, hinted);
   }
 
-  const searched = await findFix(shown, fault);
+  const searched = await findFix(shown, fault, { needsChange: cause?.needsChange });
   if (hinted && !searched?.completesProof) {
     return withHintedFix(diagnostic, hinted);
   }

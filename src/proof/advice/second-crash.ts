@@ -1,8 +1,7 @@
-import type { FixEdit } from '../../support/input/diagnostic.js';
 import { codeOf } from '../faults/faults.js';
 import { type FaultyDraft, replacing } from '../fix/draft.js';
 import type { FaultCause } from './cause.js';
-import { type WrittenCrash, writtenCrashes } from './written-crashes.js';
+import { removingCrash, type WrittenCrash, writtenCrashes } from './written-crashes.js';
 
 /** An execution has two crashes of one process. The later one can go, or both can be merged. */
 export function secondCrashCause({
@@ -31,7 +30,7 @@ export function secondCrashCause({
   const hint =
     `a process crashes only once, and ${earlier.span.typed} already loses all its later ` +
     `messages, so remove "${later.span.typed}"`;
-  return { hint, edits: [removing(later)] };
+  return { hint, edits: [removingCrash(later)] };
 }
 
 function repeatedCrashes(
@@ -51,11 +50,6 @@ function mergedCrashes(one: WrittenCrash, other: WrittenCrash): FaultCause | und
   const merged = head + [...new Set(listed)].join(',');
   return {
     hint: `a process crashes only once, so merge the two crashes into "${merged}"`,
-    edits: [replacing(one.span, merged), removing(other)],
+    edits: [replacing(one.span, merged), removingCrash(other)],
   };
-}
-
-/** Removes a crash with the space before it. */
-function removing({ span }: WrittenCrash): FixEdit {
-  return replacing({ ...span, from: span.from - 1 }, '');
 }

@@ -1,3 +1,5 @@
+import type { FixEdit } from '../../support/input/diagnostic.js';
+import { replacing } from '../fix/draft.js';
 import type { DraftSpan, DraftTerm, DraftToken } from '../fix/draft-terms.js';
 
 /** A crash such as `p0@1-p2,p3`, as its author has typed it. */
@@ -32,4 +34,9 @@ export function writtenCrashes({ body, tokens }: DraftTerm): readonly WrittenCra
     const listed = sign ? typed(sign.to, span.to).trim() : '';
     return { span, process: process!, round: round!, sign, listed };
   });
+}
+
+/** Removes a crash with the space before it. */
+export function removingCrash({ span }: WrittenCrash): FixEdit {
+  return replacing({ ...span, from: span.from - 1 }, '');
 }

@@ -16,7 +16,13 @@ import {
   SMALLER_LINKS,
 } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
-import { type ChainFault, type FaultyChain, isForbiddenGap } from './faults.js';
+import {
+  type ChainFault,
+  type FaultyChain,
+  isForbiddenGap,
+  positionOf,
+  underlyingFault,
+} from './faults.js';
 
 /** With `few`, the reader is left to work out why a link is invalid. */
 export type Hints = 'all' | 'few';
@@ -34,14 +40,34 @@ export function explainFaults(
   hints: Hints,
   renumbering = ON_MODEL_LINE,
 ): readonly Diagnostic[] {
-  return faults.map((fault) => {
-    const it = explainFault(fault, model, requirements, hints, first);
+  return faults.map((fault, index) => {
+    const repeated = repeatedError(faults, index);
+    const it = repeated ?? explainFault(fault, model, requirements, hints, first);
     const isOneTooHigh =
       first === 0 && !it.at?.pointer && model && unknownProcess(fault) === model.n;
     if (!isOneTooHigh) return it;
     const hint = `to number the processes p1 to p${model.n}, ${renumbering}`;
     return { ...it, hint };
   });
+}
+
+/** For an end of a chain from α^n, refers to the real error if another diagnostic explains it. */
+function repeatedError(faults: readonly ChainFault[], index: number): Diagnostic | undefined {
+  const fault = faults[index]!;
+  const place = fault.kind === 'rejected' && fault.backwards && positionOf(fault.backwards);
+  if (fault.kind !== 'rejected' || !place) return undefined;
+
+  const isThere = (other: ChainFault): boolean => {
+    const at = positionOf(other);
+    return at?.line === place.line && at.column === place.column;
+  };
+  const isExplained = faults.some((other, i) =>
+    underlyingFault(other) === other
+      ? isThere(other)
+      : i < index && isThere(underlyingFault(other)),
+  );
+  const message = `the chain from all 1 is no proof, because of the error on line ${place.line}`;
+  return isExplained ? { code: fault.rejected.fault.code, at: fault.at, message } : undefined;
 }
 
 /**
@@ -126,7 +152,8 @@ function nameOfLink(
 }
 
 /** Returns the out-of-range process number that caused the fault, if there is one. */
-function unknownProcess(fault: ChainFault): number | undefined {
+/** The process that a fault is about, if that process does not exist. */
+export function unknownProcess(fault: ChainFault): number | undefined {
   if (fault.kind === 'demand') return undefined;
   const cause = fault.kind === 'rejected' ? fault.rejected.fault : fault.cause?.fault;
   if (cause?.code === 'link.witness-range') return cause.witness;

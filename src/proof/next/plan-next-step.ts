@@ -20,9 +20,9 @@ import { validSteps } from './valid-steps.js';
 const MAX_BYTES = 64_000;
 const MAX_BYTES_WITH_LINE = 250_000;
 
-const ERROR_FIRST = 'it cannot continue a chain with this error, so fix that first';
+export const ERROR_FIRST = 'it cannot continue a chain with this error, so fix that first';
 
-interface PlanRequest {
+export interface PlanRequest {
   /** Whether to add the next line as a fix. */
   readonly withLine?: boolean | undefined;
 }
@@ -198,7 +198,8 @@ function obstacleInForm(checked: CheckedChain): string | undefined {
   if ((fault && isForbiddenGap(fault)) || checked.gaps.length > 0) {
     return 'it cannot continue a chain with gaps, so write out the links that are left out';
   }
-  const isAboutStep = /^(link\.|execution\.|claim\.start)/.test(firstCodeOf(checked));
+  // No added line can lead to an execution that does not exist.
+  const isAboutStep = /^(link\.|claim\.start)/.test(firstCodeOf(checked));
   return stopsShort(checked) || isAboutStep ? undefined : ERROR_FIRST;
 }
 

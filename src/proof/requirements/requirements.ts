@@ -12,6 +12,7 @@ import { briefExecution } from '../../model/notation/notation.js';
 import { problemFields } from '../../model/problem/describe.js';
 import { chainProblem } from '../../model/problem/problem.js';
 import { normalizeModel } from '../../model/variant.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { count, plural } from '../../support/text/count.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader } from '../read/step.js';
@@ -199,11 +200,14 @@ export function explainRequirement(
       const required = { ...fault.found, ...requirements.model };
       const invalid = modelFault(required);
       const reason = invalid && explainModelFault(invalid, required).message;
+      const { claim, from, to, origins } = requirements;
+      const asksForLess = claim === 'similar' || (from && to);
+      const noProof = invalid || asksForLess ? undefined : whyNoProof(required);
       return {
         message: `this chain is for ${found}, but ${wanted} is required`,
         hint: reason
           ? `require a valid model (${reason})`
-          : modelHint(key, { found: found!, wanted: wanted! }, requirements.origins),
+          : modelHint(key, { found: found!, wanted: wanted! }, origins, noProof),
       };
     }
     case 'claim.start':

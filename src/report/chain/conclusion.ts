@@ -46,6 +46,12 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
 
 type ChainEnds = Pick<ProvenChain, 'model' | 'start' | 'end' | 'shard'>;
 
+/** If statements prove nothing, the chain that is shown joins the ends of this part of them. */
+function lastOf({ file }: StatementsSummary): string {
+  const instances = file?.lists.at(-1)?.instances.length ?? 1;
+  return instances > 1 ? "The last one's first instance" : 'The last one';
+}
+
 /** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */
 export function conclusion(
   proven: ProvenChain,
@@ -54,7 +60,7 @@ export function conclusion(
   const { model, links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (proven.statements?.hasArbitraryEnds && !needsStandardValidity(proven)) {
-    const last = `The last one gives ${lengthText(proven)} from ${from} to ${to}.`;
+    const last = `${lastOf(proven.statements)} gives ${lengthText(proven)} from ${from} to ${to}.`;
     return [
       `${proven.statements.summary}, but together they do not prove the lower bound.`,
       noProofSentence(model) ?? (BigInt(links) === 0n ? 'They do not form a chain.' : last),

@@ -191,10 +191,10 @@ describe('advice on a wrong line', () => {
     expect(error?.hint).not.toContain('leave out');
   });
 
-  test('says that no line can lead to an execution outside the model', async () => {
+  test('offers no line that would lead to an execution outside the model', async () => {
     const stdin = `${TWO_INPUTS}~ 110 p1@1 p2@1\n~ 111 p1@1 p2@1\n`;
     const { stderr } = await sameview('check - --next', { stdin });
-    expect(stderr).toContain('the execution on line 4 does not exist in this model');
+    expect(stderr).toContain('cannot continue a chain with this error');
   });
 
   test('says that ≈ leaves a sketch, and gives way to the next line', async () => {

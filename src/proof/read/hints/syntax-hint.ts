@@ -1,6 +1,7 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { FAILURE_SIGN as SIGN } from '../../../model/failures/omissions.js';
 import type { Definitions } from '../../../model/notation/definitions.js';
+import { IndexSum } from '../../../model/notation/index-expression.js';
 import { FROM_ONE, type NotationFault } from '../../../model/notation/notation.js';
 import { isExecution, parseTyped } from '../../../model/notation/parse.js';
 import type { PatternFault } from '../../../model/notation/parse-pattern.js';
@@ -144,8 +145,22 @@ export function undefinedName(
     ? `give it the same indices as in its definition, ${formatName(similar)}`
     : isTextbook
       ? "write the textbook's names as in α^0, α_1^0 or β_{n-1}^0"
-      : `define it first, as in "${written} := ${'0'.repeat(Math.min(definitions.model.n, 12))}"`;
+      : `define it first, as in "${sampleDefinition(name, definitions.model.n)}"`;
   return invalid('format.syntax', at, `${written} is not defined`, hint);
+}
+
+/** A line that defines a name. Each index of a definition must be a single letter or a number. */
+function sampleDefinition(name: NamePattern, n: number): string {
+  const isPlain = ({ text }: IndexSum): boolean => !/[+-]/.test(text);
+  const used = new Set([...name.lower, ...name.upper].filter(isPlain).map(({ text }) => text));
+  const plain = (index: IndexSum): IndexSum => {
+    if (isPlain(index)) return index;
+    const variable = [...index.variables, ...'ijklmqstuvwxyz'].find((it) => !used.has(it)) ?? 'i';
+    used.add(variable);
+    return new IndexSum(variable);
+  };
+  const defined = { ...name, lower: name.lower.map(plain), upper: name.upper.map(plain) };
+  return `${formatName(defined)} := ${n > 12 ? '0^n' : '0'.repeat(n)}`;
 }
 
 const PATTERN_HINT =

@@ -197,7 +197,12 @@ test.each([
   ['--excerpt', [append('a', 709)], 0, /an excerpt of 1 event.*Not decided/s],
   ['--excerpt --slots', [append('a', 709), append('b', 700, 3)], 0, /x709.*x700|x700.*x709/s],
   ['--excerpt', [commit('a', 9), commit('a', 8)], 0, /falls from 9 on line 2 to 8 on line 3/],
-  ['--excerpt', [commit('a', 9), { event: 'recover', server: 'a' }, commit('a', 8)], 0, /safe.\n$/],
+  [
+    '--excerpt',
+    [commit('a', 9), { event: 'recover', server: 'a' }, commit('a', 8)],
+    0,
+    /^(?!.*falls).*safe\./s,
+  ],
 ])('replicate trace %s answers %j with exit code %i', async (options, events, exit, words) => {
   expect(await run(options, events)).toMatchObject({ exit, stdout: expect.stringMatching(words) });
 });
