@@ -111,7 +111,7 @@ function reasonLines(
   if (rejection && level.to === wholeOf(level).to) {
     const { place, code, link, message, hint, fix } = rejection;
     // The words for an invalid link end with its hint.
-    const isHintShown = level.isLink && shown.fault !== undefined;
+    const isHintShown = shown.hint !== undefined;
     const details = link === undefined ? `: ${message}` : '';
     return [
       ...(level.links === 0n ? [] : own),

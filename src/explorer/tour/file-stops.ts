@@ -79,10 +79,12 @@ function signOf({ witness, words = '', isGap, span }: StatedRowStep, whole: Proo
 }
 
 function verdictStop({ verdict }: GivenChain, whole: ProofLevel, names: Names): TourStop {
-  if (verdict.kind === 'rejected') return { kind: 'verdict', level: whole.link(whole.to) };
-  const heading = verdict.kind === 'sketch' ? 'Sketch' : verdict.isProof ? 'Proof' : 'Unfinished';
+  if (verdict.kind === 'rejected')
+    return { kind: 'verdict', level: whole.link(whole.to), rejection: verdict };
+  const heading =
+    verdict.kind === 'sketch' ? 'Sketch' : verdict.isProof ? 'Accepted' : 'Unfinished';
   const theorem = verdict.words.slice(1).join(' ');
   const proved = verdict.isProof ? contradictionStop(whole, names, theorem) : undefined;
-  const words = capitalize(verdict.words.join(' '));
-  return proved ?? { kind: 'verdict', level: whole, text: [[heading, words]] };
+  const words = proved?.text?.[0]?.[1] ?? capitalize(verdict.words.join(' '));
+  return { kind: 'verdict', level: whole, ...proved, text: [[heading, words]] };
 }

@@ -1,5 +1,6 @@
 import type { ProofLevel } from '../../proof/levels/level.js';
 import type { ProofRow } from '../rows/proof-row.js';
+import type { PageRejection } from '../subject/subject.js';
 
 /** The heading may be empty. */
 export type Paragraph = readonly [heading: string, words: string];
@@ -14,6 +15,8 @@ export interface TourStop {
   readonly numbered?: readonly TourStop[];
   readonly title?: string;
   readonly text?: readonly Paragraph[];
+  /** Set on the verdict of a rejected file, which explains this instead of its level. */
+  readonly rejection?: PageRejection;
   /** The definitions of the names that the stop uses. */
   readonly definitions?: readonly string[];
   /** What the stop has proved, and later stops may use. */

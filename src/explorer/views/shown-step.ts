@@ -3,13 +3,13 @@ import type { ProofLevel } from '../../proof/levels/level.js';
 import type { NumberedStep } from '../../similarity/chain/excerpt.js';
 import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { type LinkReason, linkReason } from '../../similarity/link/link-reason.js';
-import { capitalize } from '../../support/text/capitalize.js';
 import type { Names } from '../../support/text/names.js';
 import { refutedIn, rejectionOf } from '../embedded-chain.js';
 import { endsOf } from '../indexed-chain.js';
 import type { ChainSpan } from '../rows/proof-row.js';
 import type { ChainSubject } from '../subject/subject.js';
 import { compareLonger } from '../tour/limit.js';
+import { hintSentence, reasonSentence } from './rejection-words.js';
 
 /** The two ends of a link or of a ≈, and the kernel's comparison of them. */
 export interface ShownStep {
@@ -20,6 +20,8 @@ export interface ShownStep {
   readonly reason: LinkReason;
   /** Why the checker rejects this link, or a link within this ≈. */
   readonly fault: string | undefined;
+  /** How to fix this link, if it is invalid. */
+  readonly hint: string | undefined;
   readonly status: LevelStatus | undefined;
   readonly names: Names;
   readonly witness: number | undefined;
@@ -40,6 +42,7 @@ export function shownStep(
     ? compareLonger(level)
     : compare(level.chain.model, before.execution, after.execution);
   const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
+  const fault = faultIn(level, subject);
   return {
     level,
     before,
@@ -47,7 +50,8 @@ export function shownStep(
     comparison,
     names,
     reason: linkReason(comparison),
-    fault: faultIn(level, subject),
+    fault,
+    hint: fault && level.isLink ? hintSentence(rejectionOf(subject)?.hint) : undefined,
     status: statusOf(level, subject),
     witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
     decisions: tipping?.link === String(after.index) ? tipping : undefined,
@@ -66,10 +70,8 @@ export function statusOf(level: ChainSpan, subject: ChainSubject): LevelStatus |
 
 /** Why the checker rejects a level. A rejected chain ends at its invalid link. */
 function faultIn(level: ChainSpan, subject: ChainSubject): string | undefined {
-  const { link, reason, hint } = rejectionOf(subject) ?? {};
-  if (link !== Number(level.to)) return undefined;
-  if (!level.isLink) return `This part proves nothing, because link ${link} is invalid.`;
-  // The name of a process or an execution keeps its case.
-  const sentence = `${reason}.`.replace(/^[a-z]+ /, capitalize);
-  return hint === undefined ? sentence : `${sentence} Hint: ${hint.replace(/(?<![.?])$/, '.')}`;
+  const rejection = rejectionOf(subject);
+  if (rejection?.link !== Number(level.to)) return undefined;
+  if (!level.isLink) return `This part proves nothing, because link ${rejection.link} is invalid.`;
+  return reasonSentence(rejection.reason ?? rejection.message);
 }

@@ -2,8 +2,10 @@ import { whyWitnessIn } from '../../similarity/link/deadline-witness.js';
 import { changeSentences, propagationSentences } from '../../similarity/link/reason-sentences.js';
 import { processName } from '../../support/text/names.js';
 import { positionText } from '../position.js';
+import type { PageRejection } from '../subject/subject.js';
 import { brokenConclusion, conclusion } from './decisions.js';
 import { claimText, noticingText, proofText } from './level-reasons.js';
+import { hintSentence, reasonSentence, rejectionSentence } from './rejection-words.js';
 import type { ShownStep } from './shown-step.js';
 import { endText } from './spread.js';
 
@@ -11,7 +13,7 @@ import { endText } from './spread.js';
 
 /** One or more sentences. An `argument` may have terms of the glossary. */
 export interface Passage {
-  readonly kind: 'plain' | 'argument' | 'fault' | 'filled';
+  readonly kind: 'plain' | 'argument' | 'verdict' | 'fault' | 'hint' | 'filled';
   readonly heading?: string;
   readonly text: string;
 }
@@ -35,9 +37,10 @@ export function stepClaim(shown: ShownStep): Passage {
 
 /** Why this step holds, or why it does not. */
 export function stepReasons(shown: ShownStep): readonly Passage[] {
-  const { level, names, fault, reason, status } = shown;
+  const { level, names, fault, hint, reason, status } = shown;
   if (level.links === 0n || (fault && !level.isLink)) return [];
-  if (fault) return [{ kind: 'plain', text: noticingText(reason, names) }, faulty(fault)];
+  if (fault)
+    return [{ kind: 'plain', text: noticingText(reason, names) }, faulty(fault), ...hinting(hint)];
   const gap = status === 'gap' ? [GAP] : [];
   const why = (text: string): Passage => ({ kind: 'argument', heading: 'Why', text });
   if (!level.isLink) return [why(proofText(level, shown, names)), ...gap];
@@ -47,6 +50,30 @@ export function stepReasons(shown: ShownStep): readonly Passage[] {
     conclusionOf(shown),
     ...gap,
   ];
+}
+
+/** The verdict on a rejected file, its reason and its hint, and then what the diagrams show. */
+export function rejectionPassages(
+  rejection: PageRejection,
+  shown: ShownStep,
+): readonly [Passage, ...Passage[]] {
+  const { summary, message, reason = message, hint } = rejection;
+  return [
+    { kind: 'verdict', text: rejectionSentence(rejection) },
+    // Without a summary, only the message says which execution or instance is wrong.
+    faulty(reasonSentence(summary === undefined ? message : reason)),
+    ...hinting(hintSentence(hint)),
+    lastStep(shown),
+  ];
+}
+
+/** Describes the step at which a rejected chain ends, which is valid unless it is the fault. */
+function lastStep(shown: ShownStep): Passage {
+  const { level, fault, reason, names } = shown;
+  const change = linkSentence(shown);
+  if (fault) return { kind: 'plain', text: `${change} ${noticingText(reason, names)}`.trim() };
+  const heading = level.links === 0n ? 'The last valid execution' : 'The last valid link';
+  return { kind: 'argument', heading, text: level.links === 0n ? '' : change };
 }
 
 /** What changes in a link, and which process has the same view. */
@@ -83,4 +110,8 @@ function conclusionOf(link: ShownStep): Passage {
 
 function faulty(text: string): Passage {
   return { kind: 'fault', text };
+}
+
+function hinting(text: string | undefined): readonly Passage[] {
+  return text === undefined ? [] : [{ kind: 'hint', text }];
 }

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../../app/cli/sameview.js';
+import { sharedChromium } from '../chromium.js';
+
+const chromium = sharedChromium();
+
+const PHONE = { width: 375, height: 667 };
+
+/** Each kind of rejected file, with its verdict, its reason, and the words for its diagrams. */
+const REJECTED = {
+  'a wrong witness': [
+    'n=4 f=1\n0000\n~p3 0000 p0@1-p3',
+    'Rejected at line 4: link 1 is invalid.',
+    /^p3 can distinguish/,
+    /^p0’s round-1 message to p3 is lost/,
+  ],
+  'a link without a witness': [
+    'n=4 f=1\n0000\n~ 0000 p0@1',
+    'Rejected at line 4: link 1 is invalid.',
+    /^p0 is faulty/,
+    /p1–p3 notice it in round 1\.$/,
+  ],
+  'a faulty witness': [
+    'n=3 f=1\n000\n~p0 000 p0@1-p2',
+    'Rejected at line 4: link 1 is invalid.',
+    /^The witness p0 is faulty/,
+    /^p0’s round-1 message to p2 is lost/,
+  ],
+  'too many crashes': [
+    'n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n~ 000 p0@1 p1@1:p2',
+    'Rejected at line 6.',
+    /2 processes crash/,
+    /^The last valid link\. p0’s round-1 message to p1 is lost/,
+  ],
+  'an invalid second execution': [
+    'n=3 f=1\n000\n~ 000 p0@1 p1@1',
+    'Rejected at line 4.',
+    /2 processes crash/,
+    /^The last valid execution\./,
+  ],
+  'a false ≈': [
+    'n=3 f=1 rounds=2\n000\n≈ 111',
+    'Rejected at line 4.',
+    /^No chain connects 000 to 111/,
+    /^p0 has input 1/,
+  ],
+  'a false statement with variables': [
+    'n=3 f=1\nα_j^i ~ α_{j+1}^i\n\nα^i ~ α^{i+1}',
+    'Rejected at line 5.',
+    /i ?= ?0/,
+    /^p0 has input 1/,
+  ],
+} as const;
+
+/** The lines below the heading, and whether each is a line of its own on the first screen. */
+function verdictLines() {
+  const end = document.querySelector('.bar')!.getBoundingClientRect().top;
+  let above = 0;
+  return [...document.querySelectorAll('.gist, .reason > *')].map((line) => {
+    const { top, bottom, right } = line.getBoundingClientRect();
+    const isInView = top >= above && bottom <= end && right <= innerWidth;
+    above = bottom;
+    return { text: line.textContent ?? '', isInView };
+  });
+}
+
+test.each(Object.entries(REJECTED))(
+  'the first screen of a phone starts with the rejection of %s',
+  async (_, [chain, verdict, reason, step]) => {
+    // If statements give no chain, the command also prints the error and fails.
+    const { stdout } = await sameview('explore -', { stdin: `sameview/chain 1\n${chain}\n` });
+    const visit = await chromium.open(chromium.save(stdout), { viewport: PHONE });
+    const lines = await visit.page.evaluate(verdictLines);
+    expect(lines[0]?.text).toBe(verdict);
+    expect(lines[1]?.text).toMatch(reason);
+    expect(lines.at(-1)?.text).toMatch(step);
+    expect(lines.filter((line) => !line.isInView)).toEqual([]);
+  },
+);
+
+test.each(['a wrong witness', 'too many crashes'] as const)(
+  'the reason and the hint for %s are printed once, each on its own line',
+  async (kind) => {
+    const [chain, verdict, reason, step] = REJECTED[kind];
+    const visit = await chromium.explore('-', { stdin: `sameview/chain 1\n${chain}\n` });
+    expect(await visit.page.evaluate(verdictLines)).toEqual(
+      [verdict, reason, /^Hint: /, step].map((words) => ({
+        text: expect.stringMatching(words),
+        isInView: true,
+      })),
+    );
+    expect(await visit.text('.top .verdict')).toMatch(
+      /^rejected: <stdin>:\d+:\d+: [a-z.-]+(: link 1 is invalid)?$/,
+    );
+  },
+);
