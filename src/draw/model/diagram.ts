@@ -33,6 +33,8 @@ export interface Row {
   readonly notices?: Spot | 'before' | undefined;
   /** Whether a process that is correct in both executions has the same final view. */
   readonly sign?: '=' | '≠' | undefined;
+  /** Whether a failure in either of the two executions keeps the process from being a witness. */
+  readonly isFaulty?: boolean | undefined;
   /** In a strip: whether the process is the witness of the link to the left, and to the right. */
   readonly isWitness?: readonly [left: boolean, right: boolean] | undefined;
   /** Whether to draw an ellipsis below the line. */

@@ -278,13 +278,13 @@ export function comparedRows(
   return rows.map((it, row): Row => {
     // A named line represents several processes.
     if (it.name !== undefined) return it;
-    const { difference, faulty } = comparisons[it.process]!;
+    const { difference, faulty, witness } = comparisons[it.process]!;
     const sign = faulty || until < model.rounds ? undefined : difference ? '≠' : '=';
-    if (difference === undefined || difference.round > until) return { ...it, sign };
+    const compared: Row = { ...it, sign, isFaulty: faulty !== undefined && !witness };
+    if (difference === undefined || difference.round > until) return compared;
     const column = columnOf(difference.round, columns);
     return {
-      ...it,
-      sign,
+      ...compared,
       notices: difference.round === 0 ? 'before' : { row, column, side: 'end' },
     };
   });

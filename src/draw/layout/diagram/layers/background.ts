@@ -7,13 +7,13 @@ import { box, line, text } from '../../items.js';
 import type { Geometry } from '../geometry.js';
 import { hasValueHeadings } from './value-headings.js';
 
-/** Highlights a Byzantine process, a witness, or a viewer that notices no difference. */
+/** Highlights a Byzantine process, a witness, or a correct viewer that notices no difference. */
 export function band(geometry: Geometry, row: Row, index: number): readonly Item[] {
   const { width, metrics, rowHeight, diagram } = geometry;
   // A table draws its viewer's band itself.
   const isViewer = row.emphasis === 'lit' && !diagram.isCell;
-  const seesNoDifference = row.sign !== '≠' && !row.notices;
-  const isWitness = row.isWitness?.includes(true) || (isViewer && seesNoDifference);
+  const hasSameView = row.sign !== '≠' && !row.notices && !row.isFaulty;
+  const isWitness = row.isWitness?.includes(true) || (isViewer && hasSameView);
   if (!row.isByzantine && !isWitness) {
     return [];
   }
