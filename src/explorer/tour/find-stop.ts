@@ -41,8 +41,8 @@ function formerNames(tour: readonly TourStop[]): readonly string[] {
 }
 
 /**
- * The stop from which Next continues if the reader has left the tour for this level. That is the
- * move of the same kind, or else the nearest part of the same depth.
+ * The stop from which Next continues if a URL opens this level, which is off the tour. That is
+ * the move of the same kind, or else the nearest part of the same depth.
  */
 export function nearestStop(tour: readonly TourStop[], level: ProofLevel): number {
   const { action, parent } = level;

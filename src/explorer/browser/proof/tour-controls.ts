@@ -7,7 +7,11 @@ import { fill, h, set } from '../dom.js';
 import { button } from '../widgets/controls.js';
 import type { ChainContext, ChainPosition } from './panel.js';
 
-/** Back, Next and the position on the tour. Off the tour, they lead back to the nearest stop. */
+/**
+ * Back, Next and the position on the tour. Off the tour, Back returns to the stop at which the
+ * reader left it, and Next continues after that stop. A reader who arrived by a URL has left no
+ * stop, so the nearest one is used.
+ */
 export class TourControls {
   readonly #back = button('← Back', 'Back (←)', () => this.move(-1));
   readonly #next = button('Next →', 'Next (→)', () => this.move(1));
@@ -20,6 +24,7 @@ export class TourControls {
     this.#cost,
   ];
   #targets: Readonly<Record<-1 | 1, number>> = { [-1]: 0, 1: 0 };
+  #lastVisited: number | undefined;
 
   constructor(
     readonly page: ChainContext,
@@ -28,11 +33,13 @@ export class TourControls {
 
   show({ stop, level }: ChainPosition): void {
     const { tour } = this;
-    const near = stop ?? nearestStop(tour, level);
+    this.#lastVisited = stop ?? this.#lastVisited;
+    const near = this.#lastVisited ?? nearestStop(tour, level);
     this.#targets = { [-1]: stop === undefined ? near : near - 1, 1: near + 1 };
     set(this.#back, 'aria-disabled', String(stop === 0));
     set(this.#next, 'aria-disabled', String(near === tour.length - 1));
-    fill(this.#place, `${stop === undefined ? 'near ' : ''}${near + 1} of ${tour.length}`);
+    const detour = this.#lastVisited === undefined ? 'near ' : 'from ';
+    fill(this.#place, `${stop === undefined ? detour : ''}${near + 1} of ${tour.length}`);
     const crashes = this.page.moves && textbookCrashes(level);
     const failures = crashes ? count(crashes, 'crash', 'crashes') : failureCount(level.last);
     const cost = [`depth ${level.path.length}`, h('br', {}), failures];

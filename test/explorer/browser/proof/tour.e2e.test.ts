@@ -69,24 +69,33 @@ test.each([1, 2, 3].flatMap((f) => rotated(['desktop', 'phone'], f).map((it) => 
   },
 );
 
-test('a sign leaves the tour, and Next continues after the move of the same kind', async () => {
+test('a sign leaves the tour, and Back and Next continue from the stop that has it', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #stop=lose-1');
   await visit.click(/restore p3/);
   expect([await visit.title(), await visit.text('.place')]).toEqual([
     'Step 1 backwards. Restore p3 from round 2',
-    'near 4 of 12',
+    'from 6 of 12',
   ]);
   expect(await visit.executions()).toEqual([
     '0000 p0@1-p3 p3@2',
     '0000 p0@1-p3 p3@2:p1',
     '0000 p0@1-p3',
   ]);
+  await visit.press('ArrowDown');
+  await visit.click(/^Back$/);
+  await visit.page.waitForURL(/#stop=lose-1$/);
+  await visit.click(/restore p3/);
   await visit.click(/^Next$/);
-  expect(await visit.title()).toBe('Round 1 is harder');
-  await visit.press('ArrowLeft');
-  await visit.page.waitForURL(/#stop=silence-2$/);
+  expect(await visit.text('.place')).toBe('7 of 12');
   await visit.click(/^Step 3\./);
   expect(await visit.title()).toBe('Step 3. Nobody hears p0 now, so change its input');
+});
+
+test('from a URL off the tour, Next continues after the move of the same kind', async () => {
+  const visit = await chromium.explore('-n 4 -f 2 #level=0.0.1.2');
+  expect(await visit.text('.place')).toBe('near 4 of 12');
+  await visit.click(/^Next$/);
+  expect(await visit.title()).toBe('Round 1 is harder');
 });
 
 test.each(['stop=lose-1', 'level=1.0.1', 'link=47'])(
