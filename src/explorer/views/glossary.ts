@@ -16,6 +16,9 @@ export interface TermGroup {
 export interface ExplainedPart {
   readonly text: string;
   readonly term: Term | undefined;
+  /** The punctuation before and after a term, which must stay on its line. */
+  readonly opening?: string;
+  readonly closing?: string;
 }
 
 export function termsOf({ meanings }: TermGroup): readonly Term[] {
@@ -35,7 +38,8 @@ export class Explainer {
       for (const name of term.names) if (/^[a-z][a-z -]+$/.test(name)) this.#add(name, term);
     // Try the longest names first, so that `recovery line` is not matched as `line`.
     const names = [...this.#terms.keys()].sort((a, b) => b.length - a.length);
-    this.#pattern = new RegExp(`\\b(${names.join('|')})\\b(?!-\\d)`, 'gi');
+    const word = `\\b(${names.join('|')})\\b(?!-\\d)`;
+    this.#pattern = new RegExp(`([([“]*)${word}((?:['’]s)?[)\\]”.,;:?!]*)`, 'gi');
   }
 
   #add(name: string, term: Term): void {
@@ -45,12 +49,17 @@ export class Explainer {
 
   parts(text: string): readonly ExplainedPart[] {
     const explained = new Set<Term>();
-    return text.split(this.#pattern).flatMap((fragment): readonly ExplainedPart[] => {
-      const term = this.#terms.get(fragment.toLowerCase());
-      if (fragment === '') return [];
-      if (term === undefined || explained.has(term)) return [{ text: fragment, term: undefined }];
+    const parts: ExplainedPart[] = [];
+    let end = 0;
+    for (const match of text.matchAll(this.#pattern)) {
+      const [whole, opening = '', word = '', closing = ''] = match;
+      const term = this.#terms.get(word.toLowerCase());
+      if (term === undefined || explained.has(term)) continue;
       explained.add(term);
-      return [{ text: fragment, term }];
-    });
+      parts.push({ text: text.slice(end, match.index), term: undefined });
+      parts.push({ text: word, term, opening, closing });
+      end = match.index + whole.length;
+    }
+    return [...parts, { text: text.slice(end), term: undefined }].filter((it) => it.text !== '');
   }
 }

@@ -12,9 +12,9 @@ describe('the explorer’s glossary', () => {
   });
 
   test('is used to mark each term’s first occurrence in a page’s text, even in the plural', () => {
-    const text = 'Witnesses have the same view; a witness of a zigzag path has a viewer.';
+    const text = 'Witnesses have the same view; a witness (of a zigzag path) has a viewer.';
     const found = new Explainer(terms).parts(text);
-    expect(found.map((part) => part.text).join('')).toBe(text);
+    expect(found.flatMap((part) => [part.opening, part.text, part.closing]).join('')).toBe(text);
     expect(
       found.flatMap(({ text: words, term }) => (term ? [[words, term.names[0]]] : [])),
     ).toEqual([

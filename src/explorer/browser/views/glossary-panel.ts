@@ -75,9 +75,10 @@ const theExplainer = once(() => new Explainer(groups.flatMap(termsOf)));
 export function explained(text: string): readonly Node[] {
   return theExplainer()
     .parts(text)
-    .flatMap(({ text: words, term }) => {
+    .flatMap(({ text: words, term, opening, closing }) => {
       if (term === undefined) return label(words);
       const onclick = (): void => thePanel().open(term.names[0]);
-      return [textButton(words, onclick, { class: 'term', title: term.meaning })];
+      const opener = textButton(words, onclick, { class: 'term', title: term.meaning });
+      return [h('span', { class: 'unbroken' }, opening, opener, closing)];
     });
 }

@@ -98,6 +98,29 @@ test('from a URL off the tour, Next continues after the move of the same kind', 
   expect(await visit.title()).toBe('Round 1 is harder');
 });
 
+test('at no width does a line break separate a glossary term from its bracket', async () => {
+  const { page } = await chromium.explore('-n 3 -f 1');
+  const strays = await page.locator('.reason').evaluate((paragraph: HTMLElement) => {
+    const walker = document.createTreeWalker(paragraph, NodeFilter.SHOW_TEXT);
+    const brackets: Range[] = [];
+    while (walker.nextNode()) {
+      for (const { index } of walker.currentNode.textContent!.matchAll(/[()]/g)) {
+        const range = new Range();
+        range.setStart(walker.currentNode, index);
+        range.setEnd(walker.currentNode, index + 1);
+        brackets.push(range);
+      }
+    }
+    const widths = Array.from({ length: 300 }, (_, i) => 300 + 2 * i).filter((width) => {
+      paragraph.style.width = `${width}px`;
+      const tops = brackets.map((range) => range.getBoundingClientRect().top);
+      return tops[0] !== tops[1] || tops[2] !== tops[3];
+    });
+    return { brackets: brackets.length, widths };
+  });
+  expect(strays).toEqual({ brackets: 4, widths: [] });
+});
+
 test.each(['stop=lose-1', 'level=1.0.1', 'link=47'])(
   'at #%s, → and ← do what Next and Back do',
   async (place) => {
