@@ -1,7 +1,12 @@
 import { executionDiagram } from '../../draw/model/execution-diagram.js';
 import { type DrawnRelation, namedCell, type PictureCell } from '../../draw/model/picture.js';
 import { sentBy, silencedIn } from '../../draw/model/silenced.js';
-import { type Viewport, viewportOf, type Zoom } from '../../draw/model/viewport.js';
+import {
+  firstDifference,
+  type Viewport,
+  viewportOf,
+  type Zoom,
+} from '../../draw/model/viewport.js';
 import type { Execution, Model } from '../../kernel/index.js';
 import { CausalPast } from '../../model/causal-past.js';
 import { faultyIn, isFailureFree } from '../../model/failures/omissions.js';
@@ -109,7 +114,25 @@ function rowViewport(
     ];
   });
   const pinned = [viewer, ...named, ...signs.map((it) => it.witness)].flatMap((it) => it ?? []);
-  return viewportOf(ends, { ...zoom, centre: undefined, pinned });
+  return viewportOf(ends, { ...zoom, ...changedRounds(steps, zoom.rounds), pinned });
+}
+
+/**
+ * The rounds that include the start of each step's change. There are more than `wanted` only if the
+ * changes need them. Spare room goes to the round before the first change, and then to later ones.
+ */
+function changedRounds(
+  steps: readonly Comparison[],
+  wanted: number,
+): Pick<Zoom, 'rounds' | 'centre'> {
+  if (steps.length === 0) return { rounds: wanted, centre: undefined };
+  const starts = steps.map(firstDifference);
+  const first = Math.min(...starts);
+  const needed = Math.max(...starts) - first + 1;
+  // A viewport starts one round before its centre.
+  return needed < wanted
+    ? { rounds: wanted, centre: first }
+    : { rounds: needed, centre: first + 1 };
 }
 
 /** In a small diagram, marks for several changes, or for their consequences, would cover it. */

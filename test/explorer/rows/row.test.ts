@@ -1,10 +1,18 @@
 import fc from 'fast-check';
-import { expect } from 'vitest';
-import { type ProofRow, rowOf, shownPart } from '../../../src/explorer/rows/proof-row.js';
+import { expect, test } from 'vitest';
+import { firstDifference } from '../../../src/draw/model/viewport.js';
+import {
+  listedRow,
+  type ProofRow,
+  rowOf,
+  shownPart,
+} from '../../../src/explorer/rows/proof-row.js';
 import { arrangeRow, rowZoom } from '../../../src/explorer/rows/row-arrangement.js';
-import { rowCells } from '../../../src/explorer/rows/row-cells.js';
+import { type RowCells, rowCells } from '../../../src/explorer/rows/row-cells.js';
+import type { Model } from '../../../src/kernel/model/model.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { compare } from '../../../src/similarity/link/comparison.js';
 import { DEFAULT_NAMES as names } from '../../../src/support/text/names.js';
 import { draws, law, slowLaw } from '../../law.js';
 
@@ -52,8 +60,11 @@ const anyLevel = fc
     return level;
   });
 
-function cellsOf(level: ProofLevel, width: number, hasAllMessages = false) {
-  const { model } = level.chain;
+function cellsOf(level: ProofLevel, width: number, hasAllMessages = false): RowCells {
+  return cellsOfRow(rowOf(level, names), level.chain.model, width, hasAllMessages);
+}
+
+function cellsOfRow(row: ProofRow, model: Model, width: number, hasAllMessages = false): RowCells {
   const zoom = rowZoom(model, width);
   const drawing = {
     model,
@@ -63,7 +74,7 @@ function cellsOf(level: ProofLevel, width: number, hasAllMessages = false) {
     viewer: undefined,
     decisionIn: () => undefined,
   };
-  return rowCells(shownPart(rowOf(level, names)), drawing);
+  return rowCells(shownPart(row), drawing);
 }
 
 /** At this width, seven rounds only just fail to fit. */
@@ -93,3 +104,34 @@ slowLaw([anyLevel], { numRuns: draws(400) })(
     if (omitted.length > 0) expect(few.omitsMessages).toBe(true);
   },
 );
+
+function drawnRounds({ cells }: RowCells): readonly number[] {
+  return cells[0]!.diagram.columns.flatMap((it) => (it.kind === 'round' ? [it.round] : []));
+}
+
+/** This level silences p0 from round 4, and then loses its messages in round 3. */
+const LATE = new ProofLevel(textbook({ n: 6, f: 4 })).descend([0, 0, 0, 0]);
+
+slowLaw([anyLevel], { numRuns: draws(400), examples: [[LATE]] })(
+  'on a phone, a row includes the round in which each of its steps starts',
+  (level) => {
+    const executions = shownPart(rowOf(level, names)).executions.map((it) => it.execution);
+    const starts = executions
+      .slice(1)
+      .map((after, i) => firstDifference(compare(level.chain.model, executions[i]!, after)));
+    expect(drawnRounds(cellsOf(level, 345))).toEqual(expect.arrayContaining(starts));
+  },
+);
+
+test('a row whose steps are in distant rounds draws all of them, even on a phone', () => {
+  const executions = [[], [5], [2]].map((rounds) => ({
+    name: undefined,
+    execution: {
+      inputs: [0, 0, 0],
+      crashes: rounds.map((round) => ({ process: 0, round, reaches: [] })),
+    },
+  }));
+  const sign = { isLink: false, words: '' };
+  const row = listedRow({ executions, signs: [sign, sign] });
+  expect(drawnRounds(cellsOfRow(row, { n: 3, f: 1, rounds: 6 }, 345))).toEqual([2, 3, 4, 5]);
+});
