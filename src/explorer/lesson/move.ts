@@ -11,9 +11,13 @@ export function applyMove(model: Model, run: Execution, move: Handle): Execution
   const { process } = move;
   if (move.kind === 'input') return { ...run, inputs: inputs.with(process, 1 - inputs[process]!) };
   if (move.kind !== 'message') return run;
-  const next =
-    model.failures === 'message-loss' ? applyLoss(run, move) : applyCrash(model, run, move);
-  return failureCount(next) > model.f ? undefined : next;
+  if (model.failures === 'message-loss') {
+    const next = applyLoss(run, move);
+    return failureCount(next) > model.f ? undefined : next;
+  }
+  // The limit is checked first, because a new crash can hide an earlier one.
+  const hasNoCrashLeft = !crashIn(run, process) && failureCount(run) >= model.f;
+  return hasNoCrashLeft ? undefined : applyCrash(model, run, move);
 }
 
 function applyLoss(run: Execution, move: MessageHandle): Execution {

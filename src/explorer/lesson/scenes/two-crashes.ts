@@ -35,7 +35,10 @@ export const trick: Puzzle = {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken) {
       const spread = describeSpread(comparison);
-      return `${spread} Everyone notices. Undo this move, then drop one of p3’s messages.`;
+      const helper = run.crashes[1]?.process;
+      const next =
+        helper === undefined ? 'drop one of p3’s messages' : `restore p${helper}’s messages`;
+      return `${spread} Everyone notices. Undo this move, then ${next}.`;
     }
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
