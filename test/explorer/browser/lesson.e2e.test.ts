@@ -1,11 +1,17 @@
 import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
+import { LessonProgress } from '../../../src/explorer/lesson/game.js';
+import { secondRound } from '../../../src/explorer/lesson/scenes/second-round.js';
+import { trick } from '../../../src/explorer/lesson/scenes/two-crashes.js';
 import { BONUS, SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { rotated } from '../../law.js';
+import { reachable } from '../lesson/reachable.js';
 import { sharedChromium } from './chromium.js';
 
 const chromium = sharedChromium();
+
+const SHORT_PHONE = { width: 375, height: 667 };
 
 const lesson = async (hash = '#lesson'): Promise<string> =>
   (await chromium.write('explore -n 4 -f 2')) + hash;
@@ -40,7 +46,7 @@ test('a solution entered on a phone survives a reload and can be saved and share
 });
 
 test('on a phone, the buttons are in view and cover no diagram, at every move', async () => {
-  const viewport = { width: 390, height: 760 };
+  const viewport = SHORT_PHONE;
   const visit = await chromium.visit(await lesson(), { viewport, reducedMotion: 'reduce' });
   const edges = (selector: string, edge: 'top' | 'bottom'): Promise<number[]> =>
     visit.page
@@ -60,6 +66,29 @@ test('on a phone, the buttons are in view and cover no diagram, at every move', 
     }
   }
 });
+
+test.each([secondRound, trick])(
+  'on a phone, no reply in $name pushes a row under the buttons',
+  async (puzzle) => {
+    const { page } = await chromium.visit(await lesson(), { viewport: SHORT_PHONE });
+    const states = reachable(new LessonProgress().game(puzzle));
+    const replies = new Map(states.map(({ play, actions }) => [play.words, actions.join('-')]));
+    for (const [words, actions] of replies) {
+      // A URL with moves for the trick is a shared proof, so its other moves are replayed too.
+      const hash = `#lesson=${puzzle.name}&${puzzle.name}=${actions}&trick=`;
+      const { sentence, hidden } = await page.evaluate(async (place) => {
+        location.hash = place;
+        for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+        const rows = document.querySelector('.both')!.getBoundingClientRect();
+        const footer = document.querySelector('.lesson footer')!.getBoundingClientRect();
+        const sentence = document.querySelector('.sentence')!.textContent;
+        return { sentence, hidden: rows.bottom - footer.top };
+      }, hash);
+      expect(sentence).toBe(words.replaceAll('*', ''));
+      expect(hidden, words).toBeLessThanOrEqual(0);
+    }
+  },
+);
 
 test('the lesson opens on a finished execution, and three taps break its algorithm', async () => {
   const visit = await chromium.visit(await lesson(), { reducedMotion: 'reduce' });
