@@ -10,7 +10,6 @@ import {
   type PlanRequest,
   stopsShort,
 } from '../next/plan-next-step.js';
-import type { FaultCause } from './cause.js';
 import type { Diagnosis } from './diagnosis.js';
 import type { FixedError } from './error-fix.js';
 
@@ -112,16 +111,18 @@ export async function planAfterHint(
   request: PlanRequest,
 ): Promise<Continuation> {
   const continuation = await continuationOf(chain, request);
-  const cause = chain.status === 'rejected' ? chain.diagnosis.causes[0] : undefined;
   const { next } = continuation;
-  return cause && next && contradicts(next, cause) ? { obstacle: ERROR_FIRST } : continuation;
+  const isContrary = chain.status === 'rejected' && next && contradicts(next, chain.diagnosis);
+  return isContrary ? { obstacle: ERROR_FIRST } : continuation;
 }
 
-function contradicts({ goals }: NextStep, { needsChange, toRestore }: FaultCause): boolean {
+function contradicts({ goals }: NextStep, { diagnostics, causes }: Diagnosis): boolean {
+  const { needsChange = false, toRestore } = causes[0] ?? {};
   if (toRestore) {
     return !goals.some(({ kind, process }) => kind === 'restore' && toRestore.includes(process));
   }
-  return needsChange === true;
+  // No added line can lead to an execution that does not exist.
+  return needsChange || diagnostics[0].code.startsWith('execution.');
 }
 
 /** Chooses between the fix for a rejected chain's error and its next line. */

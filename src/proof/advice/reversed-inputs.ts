@@ -13,6 +13,10 @@ export function reversedInputsCause(draft: FaultyDraft): FaultCause | undefined 
   const mirrored = model.n - 1 - changed.process;
   if (!standings.some((it) => it.process === mirrored && it.faulty === 'both')) return undefined;
 
+  // If the failing process's input has already changed, its author counts from the left.
+  const { before, execution } = fault.rejected;
+  if (before?.inputs[mirrored] === execution?.inputs[changed.process]) return undefined;
+
   const [leftmost, actual, meant] = [0, changed.process, mirrored].map(
     (process) => `p${process + checked.first}`,
   );
@@ -22,20 +26,31 @@ export function reversedInputsCause(draft: FaultyDraft): FaultCause | undefined 
   return {
     hint: `${reason}; reverse the order of the inputs`,
     reason,
-    edits: reversingEdits(draft),
+    edits: reversingEdits(draft, `${execution?.inputs[changed.process]}`),
     isSecondChoice: true,
     isAlwaysNamed: true,
     needsChange: true,
   };
 }
 
-/** Reverses every list of inputs that is written out. Returns undefined if that changes nothing. */
-function reversingEdits({ terms, model }: FaultyDraft): readonly FixEdit[] | undefined {
-  const edits = terms.flatMap(({ body, tokens }) => {
+/**
+ * Reverses every list of inputs that is written out. Returns undefined unless all of them get their
+ * new value from the right, because a single one may be a typo.
+ */
+function reversingEdits(
+  { terms, model }: FaultyDraft,
+  newValue: string,
+): readonly FixEdit[] | undefined {
+  const lists = terms.flatMap(({ body, tokens }) => {
     const inputs = tokens[0]?.kind === 'input' ? /^\d+/.exec(body.typed)?.[0] : undefined;
-    if (inputs?.length !== model.n) return [];
+    return inputs?.length === model.n ? { inputs, span: { ...body, to: body.from + model.n } } : [];
+  });
+  const fromTheRight = new RegExp(`^[^${newValue}]*${newValue}*$`);
+  if (!lists.every(({ inputs }) => fromTheRight.test(inputs))) return undefined;
+
+  const edits = lists.flatMap(({ inputs, span }) => {
     const reversed = [...inputs].reverse().join('');
-    return reversed === inputs ? [] : replacing({ ...body, to: body.from + model.n }, reversed);
+    return reversed === inputs ? [] : replacing(span, reversed);
   });
   return edits.length > 0 ? edits : undefined;
 }

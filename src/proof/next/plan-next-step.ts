@@ -198,8 +198,7 @@ function obstacleInForm(checked: CheckedChain): string | undefined {
   if ((fault && isForbiddenGap(fault)) || checked.gaps.length > 0) {
     return 'it cannot continue a chain with gaps, so write out the links that are left out';
   }
-  // No added line can lead to an execution that does not exist.
-  const isAboutStep = /^(link\.|claim\.start)/.test(firstCodeOf(checked));
+  const isAboutStep = /^(link\.|execution\.|claim\.start)/.test(firstCodeOf(checked));
   return stopsShort(checked) || isAboutStep ? undefined : ERROR_FIRST;
 }
 

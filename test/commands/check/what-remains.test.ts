@@ -192,7 +192,7 @@ describe('advice on a wrong line', () => {
   });
 
   test('offers no line that would lead to an execution outside the model', async () => {
-    const stdin = `${TWO_INPUTS}~ 110 p1@1 p2@1\n~ 111 p1@1 p2@1\n`;
+    const stdin = `${TWO_INPUTS}~ 110 p1@3:p7\n`;
     const { stderr } = await sameview('check - --next', { stdin });
     expect(stderr).toContain('cannot continue a chain with this error');
   });

@@ -38,6 +38,7 @@ describe('a true ≈', () => {
 
   slowTest('is no typo where check forbids gaps, and its answer is not given away', async () => {
     const { hint } = await firstError('check - --claim bound', outline);
+    expect(hint).toContain('write out');
     expect(hint).not.toMatch(/did you mean|Add "/);
   });
 });
@@ -62,6 +63,17 @@ describe('a line that must be changed', () => {
     const { hint, fix } = await firstError('check -', text(...lines));
     expect(hint).toMatch(/p0 was restored on line 8.*delete "p0@1" from here to line 10/);
     expect(fix.edits).toMatchObject([9, 10].map((line) => ({ line, text: '' })));
+  });
+
+  slowTest('gets the lines that restore a process, if its hint asks for them', async () => {
+    const stdin = text(...P0_RESTORED.slice(0, 5), '~ 100 p0@1 p1@1-p2');
+    const { stdout } = await sameview('check - --next', { stdin });
+    expect(stdout).toMatch(/p0 was not restored.*restore p0.*can come next/s);
+  });
+
+  slowTest('is a typo if only its own inputs look reversed', async () => {
+    const { hint } = await firstError('check -', text(...P0_RESTORED.with(5, '~ 101 p0@1-p1')));
+    expect(hint).toContain('did you mean 100 instead of 101');
   });
 
   slowTest('is told where the inputs start, and gets no inserted links', async () => {

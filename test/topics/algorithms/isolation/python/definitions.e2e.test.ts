@@ -123,7 +123,9 @@ test.each([
   `${SUBCLASS} pass\nearly = True\nEARLY = True`,
   `class Quick:${METHODS}\n    early = True\nclass Process(Quick):\n    early = False\n${ROUNDS}`,
 ])('ordinary helpers and fields are not listed: %#', async (source) => {
-  expect((await load(source)).tested).not.toHaveProperty('ignored');
+  const { tested } = await load(source);
+  expect(tested).toBeTypeOf('object');
+  expect(tested).not.toHaveProperty('ignored');
 });
 
 describe('a function Process', () => {
