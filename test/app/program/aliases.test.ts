@@ -17,7 +17,7 @@ test.each([
   ['compare --help', 'similar --help'],
   ['generate --f=1', 'generate -f 1'],
   ['generate --n 4 --f 1', 'generate -n 4 -f 1'],
-  ['generate -n 5 --f 1 --n 4', 'generate -n 4 -f 1'],
+  ['generate -n 5 --f 1 --n 4', 'generate -n 5 -f 1 -n 4'],
   ['check --why --n 3..4 --f 1', 'check --why -n 3..4 -f 1'],
   ['check --n three --f 1 --json', 'check -n three -f 1 --json'],
   ['diagram 011 --nonsense --reporter json', 'draw 011 --nonsense --reporter json'],

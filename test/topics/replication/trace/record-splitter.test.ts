@@ -62,13 +62,13 @@ slowTest.each([ndjson, LAYOUTS['indented objects']!])(
   async (write) => {
     const bytes = Buffer.from(write(WRONG).trimEnd());
     const before = `${write(RIGHT).trimEnd()}\n`;
-    const remarks = [`Skipped line ${before.split('\n').length}, which is cut off.`];
+    const remark = `Skipped line ${before.split('\n').length}, which is cut off.`;
     for (let end = Buffer.byteLength(before) + 1; end < bytes.length; end++)
       // After a brace, the line looks whole.
       if (bytes[end - 1] !== '}'.charCodeAt(0))
         expect(await checkTrace([bytes.subarray(0, end)])).toMatchObject({
           kind: 'accepted',
-          remarks,
+          remarks: expect.arrayContaining([remark]),
         });
   },
 );

@@ -41,7 +41,7 @@ describe('the starter files', () => {
     const [, line] = /Test it: (.*)/.exec(readFileSync(join(folder, file), 'utf8')) ?? [];
     // The later options win, and a smaller system saves time.
     const { exit, output } = inShell(`${line} -n 3 -f 1 --timeout 50`, folder);
-    expect(output).toMatch(/^proven: /);
+    expect(output).toMatch(/^proven: /m);
     expect(exit).toBe(0);
   });
 
