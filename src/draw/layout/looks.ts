@@ -65,6 +65,7 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   one: SOLID,
   two: { ...HOLLOW, fill: 'faint' },
   decide: { ...HOLLOW, width: 1.8 },
+  answer: { pen: 'ink', fill: 'band', width: 1.8 },
   chosen: { pen: 'ink', fill: 'tint0', width: 1.8 },
   checkpoint: HOLLOW,
   blank: { pen: 'ink' },
@@ -114,6 +115,7 @@ const COPIER_LOOKS: Readonly<Record<string, ItemLook>> = {
   'lost plain': { width: 1.7, dash: [4.5, 4] },
   'stop plain': { width: 3.4 },
   'decide plain': { width: 3 },
+  'answer plain': { width: 3 },
   'marker plain': { fill: 'paper', width: 2 },
   'change plain': { fill: 'paper' },
 };
@@ -142,7 +144,10 @@ function copierLook(item: SimpleItem, usual: ItemLook): ItemLook {
 function usualLook(item: SimpleItem): ItemLook {
   if (item.kind !== 'text') return shapeLook(item);
   const isHeading = item.role === 'name' && item.emphasis === 'lit';
-  return { fill: textColour(item), isBold: isHeading || item.role === 'bold' };
+  return {
+    fill: textColour(item),
+    isBold: isHeading || item.role === 'bold' || item.role === 'answer',
+  };
 }
 
 function shapeLook(item: Exclude<SimpleItem, TextItem>): ItemLook {

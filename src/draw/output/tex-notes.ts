@@ -50,7 +50,8 @@ export function shrinkNote(found: FittedFigure, length: string): string | undefi
 export function shrinkWarning(found: FittedFigure, length: string): string {
   const message =
     `A figure has text below ${LEGIBLE_TEXT} pt. ` +
-    `Draw it with --width \\the\\dimexpr${length}\\relax`;
+    `Draw it with --width \\the\\dimexpr${length}\\relax, ` +
+    'or with --scale 1 if you scale it yourself';
   return `\\ifdim${length}<${legibleWidth(found)}pt\\PackageWarning{sameview}{${message}}\\fi%\n`;
 }
 

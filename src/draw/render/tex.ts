@@ -44,7 +44,8 @@ const TERM = String.raw`(?:\d*${VARIABLE}|\d+)`;
  */
 const FORMULA_IN_PROSE = new RegExp(
   `(?<=^|[ (])(${VARIABLE}(?: ?[=+−≥≤] ?${TERM})+|` +
-    String.raw`(?<=\b(?:first|last|any|every|each|if) )${VARIABLE})(?=$|[ ),:;…]|\.(?!\w))`,
+    String.raw`(?<=\b(?:first|last|any|every|each|if) )${VARIABLE}|^j(?= other ))` +
+    String.raw`(?=$|[ ),:;…]|\.(?!\w))`,
 );
 
 function proseTex(text: string): string {

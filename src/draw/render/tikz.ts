@@ -96,7 +96,10 @@ export function colourDefinitions(
 
 /** @internal */
 export function texText(item: TextItem): string {
-  return lookOf(item).isBold ? `\\textbf{${tex(item.text)}}` : tex(item.text);
+  if (!lookOf(item).isBold) return tex(item.text);
+  // \textbf leaves mathematics as it is, and an answer is mostly the names of processes.
+  const bold = `\\textbf{${tex(item.text)}}`;
+  return item.role === 'answer' ? `{\\boldmath${bold}}` : bold;
 }
 
 /**

@@ -31,6 +31,3 @@ export const FOR_PEN: Medium = {
   listsDigits: true,
   keepsRoundWord: true,
 };
-
-/** A little more room makes the blank of a question with four processes 27 mm high. */
-export const FOR_QUESTION: Medium = { ...FOR_PEN, minRow: 21 };

@@ -27,8 +27,7 @@ export function rowBlocks(
   const lines = row.lines.map((it) => {
     const rounds = hasRoundNumbers ? roundsBlocks(it, grid) : [];
     const parts = [headingsBlock(it, grid), lineBlock(it, grid, cache), ...rounds];
-    const continuation = paragraph(it.continuation, grid);
-    return stack([...continuation, ...parts, outcomesBlock(it, grid)], 0, 'left');
+    return stack([...parts, outcomesBlock(it, grid)], 0, 'left');
   });
   const first = lines[0]!;
   const x = first.width + 10 * zoom;

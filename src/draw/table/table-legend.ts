@@ -29,8 +29,7 @@ export function legendBlocks(
     ...(isView && { message: '' }),
     ...(legend === true ? {} : legend),
   };
-  const listsDigits = medium.listsDigits || cells.some((cell) => cell.hasPenBox);
-  const inputs = listsDigits ? digitEntries(diagrams, words['input'] ?? 'input') : [];
+  const inputs = medium.listsDigits ? digitEntries(diagrams, words['input'] ?? 'input') : [];
   const otherWords = inputs.length > 0 ? { ...words, input: '' } : words;
   const entries = [...inputs, ...legendOf(diagrams, otherWords, signsBetween(cells))];
   const widthOf = (words: string, size: number): number => proseWidth(words, size) + size / 4;

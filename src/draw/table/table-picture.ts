@@ -1,12 +1,12 @@
 import type { Row } from '../model/diagram.js';
 import type { Picture, PictureCell } from '../model/picture.js';
-import { openingOf, type Table, type TableCell } from './table.js';
+import { type ChainTable, openingOf, type Table, type TableCell } from './table.js';
 
 /**
  * A table's cells as a plain sequence of diagrams. It serves Mermaid, and executions that are so
  * wide that they must be split into panels.
  */
-export function tablePicture(table: Table): Picture {
+export function tablePicture(table: Table & Pick<ChainTable, 'question'>): Picture {
   const { title, description, rows, caption } = table;
   const words = [...openingOf(table), ...rows.map((it) => it.remark?.shown), caption];
   return {
@@ -15,7 +15,7 @@ export function tablePicture(table: Table): Picture {
     description,
     cells: rows.flatMap(({ cells }) => cells.map((cell, i) => withViews(cell, cells[i + 1]))),
     caption: words.filter(Boolean).join(' ') || undefined,
-    notes: table.notes,
+    notes: [...table.notes, ...(table.question?.keyNotes ?? [])],
     isChain: true,
   };
 }

@@ -15,8 +15,11 @@ interface ProseLook {
   readonly stretch: number;
 }
 
+/** How much wider bold letters are. */
+export const BOLD_STRETCH = 1.15;
+
 const LOOKS = {
-  heading: { role: 'name', emphasis: 'lit', stretch: 1.15 },
+  heading: { role: 'name', emphasis: 'lit', stretch: BOLD_STRETCH },
   label: { role: 'name', emphasis: 'plain', stretch: 1 },
   sentence: { role: 'caption', emphasis: 'plain', stretch: 1 },
   note: { role: 'note', emphasis: 'plain', stretch: 1 },

@@ -38,6 +38,8 @@ export interface ChainTable extends Table {
   readonly hasLargeCells?: boolean | undefined;
   /** On a worksheet, this many cells fill a line, and blanks have room for handwriting. */
   readonly penCells?: number | undefined;
+  /** Set for a question that is answered with a pen, or its key. It has a layout of its own. */
+  readonly question?: { readonly keyNotes: readonly string[] } | undefined;
   /** The same chain for slides, with a row for each link. */
   readonly scenes?: (() => ChainTable) | undefined;
   /** In a table for slides, the rows that show the whole chain before the last row. */
@@ -79,7 +81,7 @@ export interface TableRow {
   readonly cells: readonly TableCell[];
   /** Set if the layout must add no words of its own. */
   readonly isWordless?: boolean;
-  /** Set if students draw executions into the row with a pen. Its lines then repeat no cell. */
+  /** Set if the row belongs to a question for a pen. Its lines then repeat no blank. */
   readonly isQuestion?: boolean;
 }
 
@@ -103,8 +105,6 @@ export interface TableCell extends PictureCell {
   readonly differ?: readonly number[] | undefined;
   /** The lines of the other witnesses, if they are marked. */
   readonly same?: readonly number[] | undefined;
-  /** Whether the box for the witness has room for a pen, however small the cells are. */
-  readonly hasPenBox?: boolean | undefined;
   /** Whether students draw this execution, which a heavy frame shows. */
   readonly isAnswer?: boolean | undefined;
   /** Whether the next row opens the step. */
@@ -127,7 +127,8 @@ export function fitsBox(answer: string): boolean {
 type TableProse = Pick<
   Table,
   'kind' | 'lead' | 'cellNote' | 'notes' | 'definitions' | 'task' | 'otherAnswers'
->;
+> &
+  Pick<ChainTable, 'question'>;
 
 /** The paragraphs that a reader needs first. Those of a proof include the notes. */
 export function openingOf(table: TableProse): readonly string[] {
@@ -137,9 +138,10 @@ export function openingOf(table: TableProse): readonly string[] {
   return [task, ...lead.slice(0, -1), last.join(' '), ...definitions, otherAnswers].filter(Boolean);
 }
 
-/** The notes that follow a chain's legend, where they cannot move the cells of a question. */
-export function footnoteOf({ kind, notes }: TableProse): string {
-  return kind === 'chain-table' ? notes.map(sentenceOf).join(' ') : '';
+/** The notes that follow a chain's legend. */
+export function footnoteOf({ kind, notes, question }: TableProse): string {
+  const all = [...notes, ...(question?.keyNotes ?? [])];
+  return kind === 'chain-table' ? all.map(sentenceOf).join(' ') : '';
 }
 
 export function sentenceOf(note: string): string {

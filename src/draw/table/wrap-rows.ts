@@ -1,5 +1,5 @@
-import { itemAt } from '../../support/collections/item-at.js';
 import { withoutChanges } from '../layout/slides.js';
+import { questionLines } from './question-lines.js';
 import {
   type ChainTable,
   type ProofTable,
@@ -12,8 +12,8 @@ import {
 /** The cells of a row that are side by side. */
 export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
   readonly headings: readonly TableHeading[];
-  /** Says where the line's first link starts, if that is in the line above. */
-  readonly continuation?: string | undefined;
+  /** In a question, the blank execution in the line above at which the first link starts. */
+  readonly after?: TableCell | undefined;
 }
 
 /** What the steps between the columns `from` and `to` do. */
@@ -34,7 +34,7 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
   let above: readonly TableHeading[] = [];
   return rows.map((row, i) => {
     if (row.isQuestion) {
-      return { ...row, lines: questionLines(row, capacity) };
+      return { ...row, lines: questionLines(row, capacity, i > 0) };
     }
     const parts = partsOf(row, capacity);
     const column = row.column + row.cells.length <= capacity ? row.column : 0;
@@ -70,27 +70,6 @@ export function columnCount(rows: readonly Pick<TableRow, 'column' | 'cells'>[])
 
 /** An execution that two lines share could otherwise be taken for two. */
 const REPEATED = { ...tableWords('end of the previous row'), isContradiction: false };
-
-/** Wraps a question, in which no blank may appear twice. A line may start with a link. */
-function questionLines(row: TableRow, capacity: number): readonly TableLine[] {
-  const { role, cells, isWordless = false } = row;
-  const count = Math.ceil(cells.length / capacity);
-  const cut = (line: number): number => Math.ceil((line * cells.length) / count);
-
-  return Array.from({ length: count }, (_, line) => {
-    const part = cells.slice(cut(line), cut(line + 1));
-    const previous = cells[cut(line) - 1];
-    const isContinued = previous && itemAt(part, 0).relation && !isWordless;
-    const continuation = isContinued ? continuationFrom(previous) : undefined;
-    return { role, column: 0, cells: part, headings: [], continuation, isWordless };
-  });
-}
-
-function continuationFrom({ name }: TableCell): string {
-  // A label that has several words may be a sentence, and not a name.
-  const start = name && !name.includes(' ') ? `${name} at ` : '';
-  return `The chain continues from ${start}the end of the row above:`;
-}
 
 /** The cells of each line. A list without any links has no need to repeat a cell. */
 function partsOf({ cells }: TableRow, capacity: number): readonly (readonly TableCell[])[] {

@@ -1,13 +1,12 @@
 import type { ChainTable } from '../../draw/table/table.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import type { Work } from '../../support/work.js';
-import { asksSimilarity, hasBlankExecutions, hasBlanks, hides } from './hidden-parts.js';
+import { asksSimilarity, hasBlanks, hides } from './hidden-parts.js';
 import { chainTable } from './table/chain-table.js';
 import { exerciseTable } from './table/exercise-table.js';
 import type { TableOptions } from './table/planned-row.js';
-import { MAX_QUESTION_EXECUTIONS, questionTable } from './table/question-table.js';
+import { questionTable } from './table/question-table.js';
 import { executionTable, linkTable, similarityQuestion } from './table/small-tables.js';
-import { witnessQuestion } from './table/witness-question.js';
 
 /** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
 export type Arrangement = 'single' | 'link' | 'strip';
@@ -23,12 +22,7 @@ export function* composeExcerpt(
   }
 
   if (arrangement === 'strip' && isQuestionForPen(excerpt, options)) {
-    if (!hasBlankExecutions(options)) {
-      return yield* witnessQuestion(excerpt, options);
-    }
-    if (excerpt.steps.length <= MAX_QUESTION_EXECUTIONS) {
-      return yield* questionTable(excerpt, options);
-    }
+    return yield* questionTable(excerpt, options);
   }
 
   const build = (shown: TableOptions) => usualTable(excerpt, arrangement, shown);

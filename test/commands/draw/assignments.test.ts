@@ -77,15 +77,15 @@ test('an assignment has room for a pen, and takes at most half a page', async ()
 
   expect(blanks).toHaveLength(2);
   for (const [, width, height] of blanks) {
-    expect(millimetres(width)).toBeGreaterThanOrEqual(24);
+    expect(millimetres(width)).toBeGreaterThanOrEqual(21);
     expect(millimetres(height)).toBeGreaterThanOrEqual(27);
   }
   expect(millimetres(/viewBox="0 0 \S+ (\S+)"/.exec(stdout)?.[1])).toBeLessThan(297 / 2);
 });
 
-test('an assignment says once what to fill in, and where its second row starts', async () => {
+test('an assignment says once what to fill in, and that its rows overlap', async () => {
   const { stdout } = await sameview(`draw ${ASSIGNMENT} --format tikz`);
-  const phrases = ['write the inputs', 'Any one', 'chain continues', 'by the links', '{input}'];
+  const phrases = ['fill in', 'name one', 'Each row', 'If every link', '{input}'];
   for (const phrase of phrases) {
     expect(stdout.split(phrase), phrase).toHaveLength(2);
   }

@@ -17,7 +17,7 @@ function lettersOf(figure: string, format: string): string {
   const isTex = format === 'tikz' || format === 'beamer';
   const texts = figure.matchAll(/(?:\) |\})\{(.*)\}(?:;|% sv .*)$/gm);
   const words = isTex ? Array.from(texts, ([, text]) => text).join('') : figure;
-  return words.replace(/<\/?[a-z][^>]*>/g, '').replace(/[^a-zA-Z]/g, '');
+  return words.replace(/<\/?[a-z][^>]*>|\\textbf/g, '').replace(/[^a-zA-Z]/g, '');
 }
 
 /** Each kind of figure that takes blanks. The execution with index 5 is drawn in all of them. */
@@ -35,8 +35,10 @@ slowLaw([figures, blanks, formats], { numRuns: draws(120) })(
       await drawn(`${figure} ${options.join(' ')} --format ${format}`),
       format,
     );
-    expect(letters.includes('drawthemessages')).toBe(options.includes('--blank-executions 5'));
-    expect(letters.includes('nameawitness')).toBe(options.includes('--blank-witnesses'));
+    expect(letters.includes('themessagesandanyfailure')).toBe(
+      options.includes('--blank-executions 5'),
+    );
+    expect(/name(a|one)witness/.test(letters)).toBe(options.includes('--blank-witnesses'));
   },
 );
 

@@ -204,16 +204,21 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
     const blankIndices = new Set(picks.map((it) => steps[it % steps.length]!.index));
     const question = tableOf(excerpt, { blankIndices, blankWitnesses: true });
     const solution = tableOf(excerpt, { blankIndices, blankWitnesses: true, solution: true });
-    const framesOf = (table: ChainTable) =>
-      placed(layOutChain(table, { width }).items).filter(
-        ({ role }) => role === 'edge' || role === 'decide',
+    // A key starts one line lower, and shades its answers.
+    const framesOf = (table: ChainTable) => {
+      const frames = placed(layOutChain(table, { width }).items).filter(
+        (item) => item.kind === 'box' && item.corner === 3 && /edge|decide|answer/.test(item.role),
       );
+      return frames.map(({ role, origin: { x, y } }) => ({
+        isBlank: role !== 'edge',
+        x,
+        y: Math.round(y - frames[0]!.origin.y),
+      }));
+    };
 
     const frames = framesOf(question);
     expect(frames).toEqual(framesOf(solution));
-    expect(frames.filter(({ role }) => role === 'edge')).toHaveLength(
-      steps.length - blankIndices.size,
-    );
+    expect(frames.filter(({ isBlank }) => isBlank)).toHaveLength(blankIndices.size);
     for (const { diagram, band, step, isAnswer } of question.rows[0]!.cells) {
       expect([band, step]).toEqual([undefined, undefined]);
       expect(diagram.arrows.filter((arrow) => isAnswer || arrow.changed)).toEqual([]);
@@ -223,7 +228,9 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
       const link = similarity(model, steps[i]!.execution, steps[i + 1]!.execution);
       const witnesses = link.kind === 'invalid' ? [] : link.standings.filter((it) => it.witness);
       const names = witnesses.map(({ process }) => `p${process}`).join(', ') || 'none';
-      const reference = solution.notes.find((note) => note.replace(/^\(\d+\) /, '') === names);
+      const reference = solution.question?.keyNotes.find(
+        (note) => note.replace(/^\(\d+\) /, '') === names,
+      );
       expect(relation).toEqual({ kind: 'asked', answer: reference?.split(' ')[0] ?? names });
     }
   },
@@ -238,7 +245,7 @@ slowTest(
 
     expect(await textOf(question)).not.toContain('this solution');
     expect(await textOf(`${question} --solution`)).toMatch(
-      /Only p0’s messages are drawn.*this solution, undrawn messages between running/s,
+      /shows p0’s messages.*this solution, each frame.*messages between running/s,
     );
   },
 );

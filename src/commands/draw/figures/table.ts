@@ -25,8 +25,7 @@ export async function composeTable(
   const { blanks, selection } = request;
   const blankIndices = blanks && blankIndicesIn(shown, blanks, subject.first);
   const showsNotation = selection !== undefined && arrangement !== 'strip';
-  const isForReading = ['text', 'ascii', 'beamer'].includes(request.format);
-  const options = { ...style, blankIndices, showsNotation, isForReading };
+  const options = { ...style, blankIndices, showsNotation };
   const work = composeExcerpt(shown, arrangement, options);
   const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
 

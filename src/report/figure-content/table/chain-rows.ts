@@ -1,6 +1,7 @@
 import type { ChainTable, TableRow } from '../../../draw/table/table.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import { LazyList } from '../../../support/collections/lazy.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import type { Work } from '../../../support/work.js';
@@ -40,9 +41,13 @@ export function* chainRows(
   };
 
   const isOneRow = isPlain || isShort(model, steps.length);
-  const fixedSpans = isOneRow ? [{ start: 0, end: steps.length - 1 }] : turnSpans(excerpt);
+  const fixedSpans = isOneRow
+    ? [{ start: 0, end: steps.length - 1 }]
+    : usableTurns(excerpt, options);
   const askedIndices = options.blankIndices ?? options.solvedIndices;
-  const spans = fixedSpans ?? filledSpans(excerpt, usualCapacity(model.rounds), askedIndices);
+  const spansWithin = (capacity: number): readonly RowSpan[] =>
+    filledSpans(excerpt, capacity, askedIndices, options.isQuestion);
+  const spans = fixedSpans ?? spansWithin(usualCapacity(model.rounds));
   const rows: TableRow[] = [];
   for (const span of spans) {
     rows.push(rowOf(span));
@@ -54,9 +59,20 @@ export function* chainRows(
 
   // This chain may be cut anywhere, so a narrow layout can ask for shorter rows.
   const rowsByCapacity = new LazyList(usualCapacity(model.rounds), (capacity) =>
-    filledSpans(excerpt, capacity, askedIndices).map(rowOf),
+    spansWithin(capacity).map(rowOf),
   );
   return { rows, rowsWithin: (capacity) => rowsByCapacity.at(capacity) };
+}
+
+/** Returns the rows of the proof, unless a question would have to repeat a blank between two. */
+function usableTurns(
+  excerpt: Excerpt,
+  { isQuestion, blankIndices }: TableOptions,
+): readonly TurnSpan[] | undefined {
+  const turns = turnSpans(excerpt);
+  const startsBlank = ({ start }: TurnSpan): boolean =>
+    start > 0 && blankIndices?.has(itemAt(excerpt.steps, start).index) === true;
+  return isQuestion && turns?.some(startsBlank) ? undefined : turns;
 }
 
 /** A single execution, or a list without failures, has no sender to single out in each row. */
@@ -104,6 +120,11 @@ function turnLabel(
   const { names = DEFAULT_NAMES, blankIndices } = options;
   const isSparse = !drawsAllMessages(model, options);
   const whose = `${processName(names, sender)}’s`;
+  if (options.isQuestion) {
+    // An order would seem to be part of the task. Next to a blank, no heading names a change.
+    return { label: changesInput ? `${whose} input changes` : '', askedLabel: '', column };
+  }
+
   const onlySender = isSparse ? `Only ${whose} messages are drawn` : '';
   const aside = isSparse ? ' (only its messages are drawn)' : '';
   const label = changesInput ? `Change ${whose} input${aside}` : onlySender;

@@ -103,8 +103,11 @@ function titleOf(
   if (isWholeProof && !problem) {
     return `Why ${count(rounds, 'round')} ${plural(rounds, 'is', 'are')} not enough for consensus`;
   }
+  return namedTitle(steps);
+}
 
-  // A name that a blank has replaced must not reappear in the title.
+/** Says which executions a table has. A name that a blank has replaced does not reappear. */
+export function namedTitle(steps: readonly ChainStep[]): string {
   const shownNames = steps.map(({ isNamed, name, askedName = name }) =>
     isNamed && name === askedName ? name : undefined,
   );

@@ -13,15 +13,11 @@ const OTHER_WITNESSES = 'Any other witness of a link is also right.';
 /** Says what students put into each kind of blank in these rows. */
 export function taskOf(rows: readonly TableRow[], model: Model, options: TableOptions): string {
   const cells = rows.flatMap((row) => row.cells);
-  const isForPen = rows.some((row) => row.isQuestion);
-
-  const frame = isForPen ? 'heavy frame' : 'empty diagram';
-  const circles = isForPen ? ' in the circles' : '';
-  const inputs = options.values === false ? '' : `write the inputs${circles}, and `;
-  const executions = `In each ${frame}, ${inputs}draw the messages and any failure.`;
-
   const hasEmptyCells = cells.some(({ summary }) => summary === undefined);
-  return [hasEmptyCells && executions, witnessTask(cells, model)].filter(Boolean).join(' ');
+  const inputs = options.values === false ? '' : 'write the inputs, and ';
+  const executions =
+    hasEmptyCells && `In each empty diagram, ${inputs}draw the messages and any failure.`;
+  return [executions, witnessTask(cells, model)].filter(Boolean).join(' ');
 }
 
 function witnessTask(cells: readonly TableCell[], model: Model): string | undefined {
@@ -38,18 +34,15 @@ function witnessTask(cells: readonly TableCell[], model: Model): string | undefi
     );
   }
 
-  const place = cells.some((cell) => cell.hasPenBox)
-    ? 'the box of each link ∼'
-    : 'the blank of each link';
   // Every question allows for a link without a witness, so the task does not give one away.
   return (
-    `In ${place}, name a witness: ${meaning}. ` +
+    `In the blank of each link, name a witness: ${meaning}. ` +
     'Any one will do. If a link has no witness, write “none”.'
   );
 }
 
 /** Defines a witness. With uniform agreement or a deadline, more processes are witnesses. */
-function witnessMeaning({ problem }: Model): string {
+export function witnessMeaning({ problem }: Model): string {
   const view = 'the same view (input and received messages)';
   const role = problem?.uniform
     ? 'is correct in at least one execution, decides in both'

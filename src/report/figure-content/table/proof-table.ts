@@ -1,8 +1,9 @@
 import { describeTable } from '../../../draw/table/describe-table.js';
 import type { ProofTable } from '../../../draw/table/table.js';
-import type { Execution } from '../../../kernel/index.js';
+import type { Execution, Model } from '../../../kernel/index.js';
 import { isSame } from '../../../model/notation/same-execution.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
+import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { hasBlanks } from '../hidden-parts.js';
 import { highlightedWitness } from '../shown-links.js';
@@ -11,6 +12,7 @@ import { otherAnswers, taskOf } from './instructions.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
 import { undrawnNotes } from './undrawn-notes.js';
+import { witnessNames } from './witness-boxes.js';
 
 export interface ProofTableOptions extends TableOptions, Pick<NameScope, 'definitions'> {
   /** Whether the author has named the witness of the link that leads to an execution. */
@@ -38,20 +40,42 @@ export function proofTable(
     const isNumbered = blankIndices?.has(step.index) && (!step.name || hasFailure(step.name));
     return isNumbered ? { ...step, askedName: indexed(step.index) } : step;
   };
-  const built = rows.map((it) => tableRow({ ...it, steps: it.steps.map(titled) }, model, options));
+  const isPrintedKey = hasBlanks(options) && options.solution && !options.isForReading;
+  const listsWitnesses = isPrintedKey && options.blankWitnesses;
+  const built = rows.map((row) => {
+    const planned = listsWitnesses ? withAllWitnesses(row, model, options) : row;
+    return tableRow({ ...planned, steps: row.steps.map(titled) }, model, options);
+  });
   // The notes are above the rows, so a question needs the same ones as its key.
   const diagrams = built.flatMap((row) => row.cells.map((it) => (it.solution ?? it).diagram));
+  const blankWitnesses = options.blankWitnesses && !listsWitnesses;
   const instructions = options.solution
-    ? { otherAnswers: otherAnswers(steps.map(titled), scope, options) }
+    ? { otherAnswers: otherAnswers(steps.map(titled), scope, { ...options, blankWitnesses }) }
     : { task: taskOf(built, model, options) };
   const table = {
     ...words,
     lead: [...words.lead, ...nameDefinitions(scope, steps, names)],
     ...(hasBlanks(options) && instructions),
+    ...(isPrintedKey && { claim: `Solution. ${words.claim ?? ''}`.trim() }),
     notes: undrawnNotes(diagrams, options),
     rows: built,
   };
   return { ...table, description: describeTable(table) };
+}
+
+/** A sign has room for only one witness, so a key lists all of them below the row. */
+function withAllWitnesses(row: PlannedRow, model: Model, options: TableOptions): PlannedRow {
+  const lists = row.steps.flatMap((step, i) => {
+    const before = row.steps[i - 1];
+    const isLink = before !== undefined && step.relation?.kind === 'similar';
+    return isLink ? list(witnessNames(model, before, step, options)) : [];
+  });
+  if (lists.length === 0) {
+    return row;
+  }
+  const subject = lists.length === 1 ? 'the link' : 'each link, from left to right';
+  const witnesses = `All witnesses of ${subject}: ${lists.join('; ')}.`;
+  return { ...row, remark: [witnesses, row.remark].filter(Boolean).join(' ') };
 }
 
 /** An execution that is blank in one place is blank wherever it is drawn. */

@@ -1,107 +1,94 @@
 import { describeTable } from '../../../draw/table/describe-table.js';
-import {
-  type ChainTable,
-  type TableCell,
-  type TableRow,
-  tableWords,
-} from '../../../draw/table/table.js';
+import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
-import { itemAt } from '../../../support/collections/item-at.js';
 import type { Work } from '../../../support/work.js';
-import { isBlank } from '../hidden-parts.js';
+import { chainDecisions } from '../chain-decisions.js';
+import { hasBlankExecutions } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
 import { blankDefinitions } from './blank-names.js';
+import { chainRows } from './chain-rows.js';
 import { type ChainStep, chainSteps } from './chain-steps.js';
-import { chainTable, shownDecisions } from './chain-table.js';
+import { namedTitle } from './chain-table.js';
 import { columnsOf, excerptTable } from './excerpt-table.js';
-import { otherExecutions, taskOf } from './instructions.js';
-import type { PlannedRow, TableOptions } from './planned-row.js';
-import { questionArgument } from './question-argument.js';
+import { otherExecutions } from './instructions.js';
+import type { TableOptions } from './planned-row.js';
+import { questionWords } from './question-words.js';
 import { tableRow } from './table-row.js';
 import { witnessBoxes } from './witness-boxes.js';
 
 /** A longer chain keeps its small cells, because cells for a pen would take several pages. */
 export const MAX_QUESTION_EXECUTIONS = 16;
 
+type ChainRows = Pick<ChainTable, 'rows' | 'rowsWithin'>;
+
 /**
- * Builds a chain with executions to draw with a pen, or its key. It has the cells of a paper
- * worksheet, without any marks or headings.
+ * Builds a chain that students complete with a pen, or its key. It has no marks and no decisions,
+ * so that it looks the same whether or not its links hold.
  */
 export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
-  const asked = { ...options, solution: false };
-  const unmarked = { ...asked, marks: false };
-  const { title, lead: premises } = yield* chainTable(excerpt, asked);
-  const decided = shownDecisions(excerpt, asked);
-  const steps = yield* chainSteps(excerpt, decided, asked);
+  const asked = { ...options, solution: false, marks: false, isQuestion: true };
+  const steps = yield* chainSteps(excerpt, chainDecisions(excerpt, { decisions: false }), asked);
   const boxes = yield* witnessBoxes(excerpt, options);
 
-  const row = questionRow(excerpt, steps, unmarked);
-  const last = itemAt(row.cells, -1);
-  const isCarried = decided.decisions.at(-1)?.reason === 'link' && Boolean(last.outcome?.shown);
-  const cells = isCarried ? row.cells.with(-1, withReason(last)) : row.cells;
-  const { lead, caption } = questionArgument(premises, decided);
+  const isForDrawing = hasBlankExecutions(options) && steps.length <= MAX_QUESTION_EXECUTIONS;
+  const { rows, rowsWithin } = isForDrawing
+    ? asOneRow(excerpt, steps, asked)
+    : yield* chainRows(excerpt, steps, asked);
+  const completed = (plain: readonly TableRow[], isKey = options.solution): readonly TableRow[] =>
+    boxes.addTo(plain.map((row) => questionRow(row, isKey)));
 
-  const tableWith = (shown: readonly TableCell[]): ChainTable => {
-    const rows = boxes.addTo([{ ...row, cells: shown }]);
-    return excerptTable(excerpt, { title, lead, caption, steps, rows }, unmarked);
-  };
-  const question = tableWith(cells);
-  const shown = options.solution ? tableWith(cells.map(solved)) : question;
+  const tableWith = (shown: readonly TableRow[]): ChainTable =>
+    excerptTable(excerpt, { title: namedTitle(steps), steps, rows: shown }, asked);
+  const question = tableWith(completed(rows, false));
+  const shown = options.solution ? tableWith(completed(rows)) : question;
 
   // A key has the question's text above its cells, so that they stay in place.
-  const definitions = blankDefinitions(steps, excerpt, options);
   const solutionRules = shown.notes.filter((note) => !question.notes.includes(note));
-  const hasKeyWords = options.solution && !isWordless(options);
-  const alternatives = hasKeyWords ? otherExecutions(steps, excerpt, options) : undefined;
+  const keyNotes = [
+    ...solutionRules.map((rule) => `in this solution, ${rule}`),
+    ...boxes.notes,
+    ...alternatives(excerpt, steps, options),
+  ];
   const table: ChainTable = {
     ...shown,
-    task: taskOf(question.rows, excerpt.model, options),
-    lead: [definitions, ...lead].filter(Boolean),
-    notes: [
-      ...question.notes,
-      ...solutionRules.map((rule) => `in this solution, ${rule}`),
-      ...boxes.notes,
-      ...(alternatives ? [alternatives] : []),
-    ],
-    hasLargeCells: true,
+    ...questionWords(excerpt, question.rows, options),
+    definitions: [...(shown.definitions ?? []), blankDefinitions(steps, excerpt, options)],
+    notes: question.notes,
+    rowsWithin: rowsWithin && ((capacity) => completed(rowsWithin(capacity))),
+    hasLargeCells: isForDrawing || shown.hasLargeCells,
+    question: { keyNotes },
   };
   return { ...table, description: describeTable(table) };
 }
 
-/** Puts all executions into one row, which states only the decisions at its two ends. */
-function questionRow(
-  excerpt: Excerpt,
-  chain: readonly ChainStep[],
-  options: TableOptions,
-): TableRow {
-  const steps = chain.map((step, i) => {
-    const isEnd = i === 0 || i === chain.length - 1;
-    return { ...step, outcome: isEnd ? step.outcome : undefined };
-  });
-  const planned: PlannedRow = { role: 'segment', steps, columns: columnsOf(excerpt) };
-  const row = tableRow(planned, excerpt.model, options);
-
-  const cells = row.cells.map(
-    (cell, i): TableCell => ({ ...cell, isAnswer: isBlank(itemAt(steps, i).index, options) }),
-  );
-  return { ...row, cells, isQuestion: true };
+/** Puts all executions into one row, so that they all draw the same senders. */
+function asOneRow(excerpt: Excerpt, steps: readonly ChainStep[], options: TableOptions): ChainRows {
+  const row = { role: 'segment', steps, columns: columnsOf(excerpt) } as const;
+  return { rows: [tableRow(row, excerpt.model, options)] };
 }
 
-/** Adds the reason to a decision that the links have carried. A contradiction has its own words. */
-function withReason(cell: TableCell): TableCell {
-  const { outcome } = cell;
-  if (outcome === undefined || outcome.isContradiction) {
-    return cell;
-  }
-  return { ...cell, outcome: { ...outcome, ...tableWords(`${outcome.solution} by the links`) } };
+function questionRow(row: TableRow, isKey = false): TableRow {
+  const cells = row.cells.map((cell) => ({ ...cell, isAnswer: cell.summary === undefined }));
+  return { ...row, cells: isKey ? cells.map(solved) : cells, isQuestion: true };
 }
 
 /** Fills in a blank execution. A given one also draws the senders that fail only in an answer. */
 function solved(cell: TableCell): TableCell {
   const { diagram, notation, summary } = cell.solution ?? cell;
-  if (!cell.isAnswer) {
-    return { ...cell, diagram };
+  return { ...cell, diagram, notation, summary };
+}
+
+/** Says in a key which other executions are right. */
+function alternatives(
+  excerpt: Excerpt,
+  steps: readonly ChainStep[],
+  options: TableOptions,
+): readonly string[] {
+  if (!options.solution || isWordless(options)) {
+    return [];
   }
-  const outcome = cell.outcome && { ...cell.outcome, shown: cell.outcome.solution };
-  return { ...cell, diagram, notation, summary, outcome };
+  const { decisions } = chainDecisions(excerpt, options);
+  const decided = steps.map((step, i) => ({ ...step, decision: decisions[i] }));
+  const others = otherExecutions(decided, excerpt, options);
+  return others ? [others] : [];
 }

@@ -69,11 +69,13 @@ function turnSpan(all: readonly Execution[], span: RowSpan): TurnSpan | undefine
  * Fills each row with up to `capacity` executions, and stops before it needs another sender. It is
  * cut at the last new execution that has the fewest failures, because a lemma ends there.
  * @param blankIndices the executions that must not affect the rows, which would hint at them
+ * @param passesBlanks whether a row takes another sender rather than end at a blank
  */
 export function filledSpans(
   { steps }: Excerpt,
   capacity: number,
   blankIndices?: ReadonlySet<bigint>,
+  passesBlanks = false,
 ): readonly RowSpan[] {
   const visible = steps.map(({ index, execution }) =>
     blankIndices?.has(index) ? undefined : execution,
@@ -90,7 +92,9 @@ export function filledSpans(
   const spans: RowSpan[] = [];
   let start = 0;
   while (start < last) {
-    const farthest = start + uncrowdedLength(drawn.slice(start, start + capacity)) - 1;
+    const uncrowded = start + uncrowdedLength(drawn.slice(start, start + capacity)) - 1;
+    const nextVisible = start + 1 + visible.slice(start + 1, start + capacity).findIndex(Boolean);
+    const farthest = passesBlanks ? Math.max(uncrowded, nextVisible) : uncrowded;
     const candidates = failures.slice(start + 1, farthest + 1);
     const calmest = start + 1 + candidates.lastIndexOf(Math.min(...candidates));
     const end = farthest === last ? last : calmest;

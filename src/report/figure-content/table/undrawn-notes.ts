@@ -15,18 +15,53 @@ export function undrawnNotes(
   if (sparse.length === 0 || hides(options, 'contents') || isWordless(options)) return [];
   if (options.lost === 'hide')
     return ['only some senders are drawn, and only their messages that arrive'];
+  if (options.isQuestion) return questionNotes(diagrams, sparse);
   if (sparse.some(hasLoneCross)) return [UNDRAWN_NOTE, LONE_CROSS_NOTE];
-  const [sender, other] = new Set(
-    sparse.flatMap(({ arrows, rows }) => arrows.map((it) => rows[it.from.row]!.name)),
-  );
-  if (sender && diagrams.every((it) => it.hasOneSender && it.columns.length === 1))
+  const [sender, other] = singleSenders(diagrams, sparse);
+  if (sender)
     return [
       other
         ? 'each diagram shows the messages of one sender, and no others are lost'
         : `only ${sender}’s messages are drawn, and no others are lost`,
     ];
-  const hasCrash = sparse.some(({ rows }) => rows.some((it) => it.crash));
-  return [hasCrash ? UNDRAWN_NOTE : 'undrawn messages arrive'];
+  return [sparse.some(hasCrash) ? UNDRAWN_NOTE : 'undrawn messages arrive'];
+}
+
+/** A student has no teacher at hand to explain the diagrams, so a question spells this out. */
+function questionNotes(
+  diagrams: readonly Diagram[],
+  sparse: readonly Diagram[],
+): readonly string[] {
+  const hasCross = sparse.some(hasLoneCross);
+  const [sender, other] = hasCross ? [] : singleSenders(diagrams, sparse);
+  if (sender) {
+    const whose = other ? 'one sender’s' : `${sender}’s`;
+    return [
+      `each frame is an execution, and shows ${whose} messages; ` +
+        'all other messages arrive, but are not drawn',
+    ];
+  }
+
+  const others = sparse.some(hasCrash) ? 'messages between running processes' : 'messages';
+  return [
+    'each frame is an execution, and shows the messages that matter in its row; ' +
+      `all other ${others} arrive, but are not drawn`,
+    ...(hasCross ? [LONE_CROSS_NOTE] : []),
+  ];
+}
+
+/** The senders that are drawn, if each diagram has one round and at most one of them. */
+function singleSenders(
+  diagrams: readonly Diagram[],
+  sparse: readonly Diagram[],
+): readonly string[] {
+  if (!diagrams.every((it) => it.hasOneSender && it.columns.length === 1)) return [];
+  const names = sparse.flatMap(({ arrows, rows }) => arrows.map((it) => rows[it.from.row]!.name));
+  return [...new Set(names)].flatMap((name) => name || []);
+}
+
+function hasCrash({ rows }: Diagram): boolean {
+  return rows.some((it) => it.crash);
 }
 
 function hasLoneCross({ marks, arrows }: Diagram): boolean {

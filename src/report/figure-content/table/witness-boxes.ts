@@ -1,11 +1,12 @@
 import { fitsBox, type TableCell, type TableRow } from '../../../draw/table/table.js';
+import type { Model } from '../../../kernel/index.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { compare } from '../../../similarity/link/comparison.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import type { Work } from '../../../support/work.js';
 import { relationTo } from '../chain-links.js';
-import type { TableOptions } from './planned-row.js';
+import type { PlannedStep, TableOptions } from './planned-row.js';
 
 /** The boxes in which students write the witnesses with a pen, and what a key writes into them. */
 export interface WitnessBoxes {
@@ -23,8 +24,9 @@ export function* witnessBoxes(excerpt: Excerpt, options: TableOptions): Work<Wit
 
   for (let link = 1; link <= solvedLinks; link++) {
     const isAsked = relationTo(excerpt, link).kind !== 'connected';
-    const witnesses = isAsked ? witnessList(excerpt, link, options) : '';
-    if (!fitsBox(witnesses) && !references.has(witnesses)) {
+    const [before, after] = [itemAt(excerpt.steps, link - 1), itemAt(excerpt.steps, link)];
+    const witnesses = isAsked ? witnessNames(excerpt.model, before, after, options).join(', ') : '';
+    if (!fitsTwoLines(witnesses) && !references.has(witnesses)) {
       references.set(witnesses, `(${references.size + 1})`);
     }
     answers[link] = references.get(witnesses) ?? witnesses;
@@ -52,15 +54,24 @@ function withBox(cell: TableCell, answer: string | undefined): TableCell {
   if (cell.relation?.kind !== 'asked') {
     return cell;
   }
-  return { ...cell, hasPenBox: true, relation: { kind: 'asked', ...(answer && { answer }) } };
+  return { ...cell, relation: { kind: 'asked', ...(answer && { answer }) } };
 }
 
-/** Names every witness of a link. */
-function witnessList({ model, steps }: Excerpt, link: number, options: TableOptions): string {
-  const { names = DEFAULT_NAMES } = options;
-  const before = itemAt(steps, link - 1);
-  const after = itemAt(steps, link);
+/** A box has room for one line of a few short names, or for two lines of two. */
+function fitsTwoLines(witnesses: string): boolean {
+  const names = witnesses.split(', ');
+  return fitsBox(witnesses) || (names.length <= 4 && names.every((name) => name.length <= 2));
+}
+
+/** Names every witness of a link, or says "none". */
+export function witnessNames(
+  model: Model,
+  before: Pick<PlannedStep, 'execution'>,
+  after: Pick<PlannedStep, 'execution'>,
+  { names = DEFAULT_NAMES }: TableOptions,
+): readonly string[] {
   const { comparisons } = compare(model, before.execution, after.execution);
   const witnesses = comparisons.filter(({ witness }) => witness);
-  return witnesses.map(({ process }) => processName(names, process)).join(', ') || 'none';
+  const named = witnesses.map(({ process }) => processName(names, process));
+  return named.length > 0 ? named : ['none'];
 }

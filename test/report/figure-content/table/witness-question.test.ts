@@ -44,17 +44,16 @@ function framesIn(items: ReturnType<typeof itemsOf>) {
 /** The disc around an input has the same role as a box, but is round. */
 function boxesIn(items: ReturnType<typeof itemsOf>) {
   const boxes = items.filter((item) => item.kind === 'box');
-  return boxes.filter(({ role, corner }) => role === 'value' && corner === 1);
+  return boxes.filter(
+    ({ role, corner }) => (role === 'value' || role === 'answer') && corner === 1,
+  );
 }
 
-law([strips, widths], { numRuns: draws(200) })(
-  'a question for witnesses has the rows, headings and senders of the chain without marks',
-  (strip, width) => {
-    const contentOf = (table: ChainTable) => ({
-      labels: table.rows.map((row) => row.label?.shown),
-      diagrams: table.rows.map((row) => row.cells.map((cell) => cell.diagram)),
-      columns: framesIn(itemsOf(table, width)).map((frame) => frame.at.x),
-    });
+law([strips], { numRuns: draws(200) })(
+  'a question for witnesses has the rows and senders of the chain without marks',
+  (strip) => {
+    const contentOf = (table: ChainTable) =>
+      table.rows.map((row) => row.cells.map(({ diagram }) => ({ ...diagram, decision: 0 })));
 
     const question = tableOf(strip, { blankWitnesses: true });
     expect(contentOf(question)).toEqual(contentOf(tableOf(strip, { marks: false })));
@@ -62,7 +61,7 @@ law([strips, widths], { numRuns: draws(200) })(
 );
 
 law([strips, widths], { numRuns: draws(200) })(
-  'each link has one box of at least 10 by 7 mm, which is centred between its executions',
+  'each link has one box of at least 10 by 7 mm, below its ∼ and between its executions',
   (strip, width) => {
     const items = itemsOf(tableOf(strip, { blankWitnesses: true }), width);
     const frames = framesIn(items);
@@ -71,10 +70,13 @@ law([strips, widths], { numRuns: draws(200) })(
       return next?.y === at.y ? (at.x + next.x) / 2 : [];
     });
 
+    const signs = items.filter((item) => item.kind === 'text' && item.text === '∼');
     const boxes = boxesIn(items);
     expect(boxes).toHaveLength(strip.steps.length - 1);
     for (const [i, box] of boxes.entries()) {
       expect(box.at.x).toBeCloseTo(middles[i]!);
+      expect(signs[i]!.at.x).toBeCloseTo(box.at.x);
+      expect(box.at.y - box.height / 2 - signs[i]!.at.y).toSatisfy((gap) => gap > 0 && gap < 30);
       expect(box.width).toBeGreaterThanOrEqual(10 * PIXELS_PER_MM);
       expect(box.height).toBeGreaterThanOrEqual(7 * PIXELS_PER_MM);
     }
@@ -88,18 +90,44 @@ law([strips, widths], { numRuns: draws(200) })(
     const key = tableOf(strip, { blankWitnesses: true, solution: true });
     const items = itemsOf(key, width);
     const asked = itemsOf(tableOf(strip, { blankWitnesses: true }), width);
-    expect([framesIn(items), boxesIn(items)]).toEqual([framesIn(asked), boxesIn(asked)]);
+    const placesIn = (all: typeof items) =>
+      [...framesIn(all), ...boxesIn(all)].flatMap(({ at, width, height }) => {
+        return [at.x, at.y - framesIn(all)[0]!.at.y, width, height];
+      });
+    expect(placesIn(items)).toEqual(placesIn(asked).map((it) => expect.closeTo(it)));
 
-    const answers = boxesIn(items).map(({ at }) => {
-      const texts = items.filter((item) => item.kind === 'text');
-      const { text } = texts.find((item) => item.at.x === at.x && item.at.y === at.y)!;
-      return key.notes.find((note) => note.startsWith(`${text} `))?.slice(text.length + 1) ?? text;
+    const texts = items.filter((item) => item.kind === 'text');
+    const answers = boxesIn(items).map(({ at, height }) => {
+      const inside = texts.filter(
+        (it) => it.at.x === at.x && Math.abs(it.at.y - at.y) < height / 2,
+      );
+      const text = inside.map((it) => it.text).join(' ');
+      const note = key.question?.keyNotes.find((it) => it.startsWith(`${text} `));
+      return note?.slice(text.length + 1) ?? text;
     });
     const witnesses = steps.slice(1).map(({ execution }, i) => {
       const link = similarity(model, steps[i]!.execution, execution);
       return link.kind === 'compared' && link.witnesses.map((process) => `p${process}`).join(', ');
     });
     expect(answers).toEqual(witnesses);
+  },
+);
+
+law([strips, widths, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { numRuns: draws(200) })(
+  'boxes do not touch, and each blank is drawn once, even if a row must end at one',
+  (strip, width, picks) => {
+    const { steps } = strip;
+    const blankIndices = new Set(picks.map((pick) => steps[pick % steps.length]!.index));
+    const items = itemsOf(tableOf(strip, { blankIndices, blankWitnesses: true }), width);
+    expect(items.filter(({ role }) => role === 'decide')).toHaveLength(blankIndices.size);
+
+    const boxes = boxesIn(items);
+    expect(boxes).toHaveLength(steps.length - 1);
+    for (const [i, { at, width }] of boxes.entries()) {
+      const previous = boxes[i - 1]?.at;
+      const edge = previous?.y === at.y ? previous.x + width / 2 + 2 : 0;
+      expect(at.x - width / 2).toBeGreaterThan(edge);
+    }
   },
 );
 
@@ -112,14 +140,54 @@ async function wordsOf(line: string) {
   return drawn.replace(/\s+/g, ' ').trim();
 }
 
+test('a question in text starts with the task, and explains its diagrams last', async () => {
+  const words = await wordsOf('-n 3 -f 1 --blank-witnesses --format text');
+  expect(words).toMatch(/^In the.*correct in both executions.*“none”\. Suppose/);
+  expect(words).toMatch(/ lost .*crash .*Each diagram shows[^:]*$/);
+});
+
 test.each([
-  '-n 3 -f 1 --blank-witnesses --format svg',
-  '-n 3 -f 1 --blank-witnesses --format text',
-  '-n 4 -f 2 --strip 3..6 --blank-executions 4 --blank-witnesses --format svg',
-])('draw %s starts with the task, and explains its diagrams after the legend', async (line) => {
-  const words = await wordsOf(line);
-  expect(words).toMatch(/^In (each|the).*correct in both executions.*“none”\. Suppose/);
-  expect(words).toMatch(/ lost .*crash .*(Undrawn messages|Each diagram shows)[^:]*$/);
+  '-n 3 -f 1 --blank-witnesses',
+  '-n 4 -f 2 --strip 3..9 --blank-executions 4 --blank-witnesses',
+  '-n 4 -f 1 --blank-executions 7,9 --blank-witnesses',
+])('draw %s has the order of an exam question, and prints no decision', async (line) => {
+  const words = await wordsOf(`${line} --format svg`);
+  const order = ['^Suppose', 'A witness', '“none”', 'arrive, but are not drawn', 'Each row starts'];
+  expect(words).toMatch(new RegExp([...order, ' lost ', 'If every link[^.]*\\.$'].join('.*')));
+  expect(words).not.toMatch(/decides|previous row|others are lost/);
+  expect(await wordsOf(`${line} --format svg --solution`)).toMatch(/^Solution\./);
+});
+
+test('prose has 10 points, and the task and the answers are bold', async () => {
+  const line = 'draw -n 3 -f 1 --blank-witnesses --solution --format tikz';
+  const { stdout } = await sameview(line);
+  expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{Suppose/);
+  expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{\\textbf\{In each box/);
+  expect(stdout).toContain('{{\\boldmath\\textbf{$p_{1}$}}}');
+});
+
+test('headings are left out only if they would take another page', async () => {
+  const question = async (n: number) =>
+    (await sameview(`draw -n ${n} -f 1 --blank-witnesses --format tikz`)).stdout;
+  expect((await question(3)).match(/input changes/g)).toHaveLength(3);
+  expect(await question(4)).not.toContain('input changes');
+});
+
+test('the question for a wrong chain has the words of that for a right one', async () => {
+  const { stdout: right } = await sameview('generate -n 3 -f 1');
+  const wrong = right.replace(/^~.*# α_1\^1\n/m, '');
+  const proseOf = async (name: string, text: string) => {
+    const words = await wordsOf(`'${write(name, text)}' --blank-witnesses --format svg`);
+    return /^(.*?) lost .*(If every.*)/.exec(words)?.slice(1);
+  };
+  expect(wrong).not.toBe(right);
+  expect(await proseOf('wrong.chain', wrong)).toEqual(await proseOf('right.chain', right));
+  expect(await proseOf('wrong.chain', wrong)).toHaveLength(2);
+});
+
+test("a plan's key lists every witness of each link", async () => {
+  const words = await wordsOf('-n 4 -f 2 --blank-witnesses --solution --format svg');
+  expect(words).toMatch(/^Solution\..*from left to right: p1 and p2; p1 and p3; p2 and p3\./);
 });
 
 test('with uniform agreement, the task admits a witness that fails in one execution', async () => {
@@ -139,9 +207,9 @@ test.each(['svg', 'text'])('a question in %s defines the title of a blank', asyn
   expect(words).toMatch(/Let B = 000\. Let A_?j = B p_?0@1:p_?1\.\.p_?j\. The notation/);
 });
 
-test('a question on a part of a chain says so above its cells', async () => {
+test('a question on a part of a chain claims no contradiction', async () => {
   const words = await wordsOf('-n 4 -f 2 --strip 2..11 --blank-witnesses --format svg');
-  expect(words).toMatch(/part of a longer chain.*decides 0.*Beyond this task.*can look different/);
+  expect(words).toMatch(/If every link has a witness, \S+ and \S+ decide the same value\.$/);
 });
 
 test('a name that is defined by cases gets only the case of its blank', async () => {

@@ -46,7 +46,8 @@ test.each([QUESTION, `${QUESTION} --solution`])('%s survives a scan', async (lin
 
   const tikz = await sameview(`${line} --format tikz`);
   const colours = new Set(tikz.stdout.match(/(?<=\{HTML\}\{)\w+/g));
-  expect(colours).toEqual(new Set(['000000', 'FFFFFF']));
+  const shading = line.endsWith('--solution') ? ['E2E2E2'] : [];
+  expect(colours).toEqual(new Set(['000000', 'FFFFFF', ...shading]));
 });
 
 test('a figure without blanks keeps its greys', async () => {
