@@ -66,6 +66,8 @@ export function parseValue(text: string): SlotValue | undefined {
 export interface Machine {
   /** The last executed slot; 0 if none is executed. */
   readonly executed: number;
+  /** The executed slots in order, if a broken rule has made the server execute past a gap. */
+  readonly executedSlots?: readonly number[];
   readonly store: Readonly<Record<string, number>>;
   /** The response to each request, keyed by the request's short name. */
   readonly answers: Readonly<Record<string, number>>;
@@ -78,7 +80,7 @@ export const EMPTY_MACHINE: Machine = { executed: 0, store: {}, answers: {} };
  * executed has no effect.
  */
 export function execute(machine: Machine, slot: number, value: SlotValue): Machine {
-  const after = { ...machine, executed: slot };
+  const after = withExecuted(machine, slot);
   if (value === 'no-op' || isAnswered(machine, value)) return after;
   const result = resultOf(machine, value);
   const { kind, key } = value.operation;
@@ -87,6 +89,22 @@ export function execute(machine: Machine, slot: number, value: SlotValue): Machi
     store: kind === 'get' ? machine.store : { ...machine.store, [key]: result },
     answers: { ...machine.answers, [shortValue(value)]: result },
   };
+}
+
+function withExecuted(machine: Machine, slot: number): Machine {
+  const isInOrder = machine.executedSlots === undefined && slot === machine.executed + 1;
+  if (isInOrder) return { ...machine, executed: slot };
+  const executedSlots = [...executedSlotsOf(machine), slot].sort((a, b) => a - b);
+  return { ...machine, executed: slot, executedSlots };
+}
+
+/** The executed slots in order. A correct server has executed all slots up to the last one. */
+export function executedSlotsOf({ executed, executedSlots }: Machine): readonly number[] {
+  return executedSlots ?? Array.from({ length: executed }, (_, i) => i + 1);
+}
+
+export function hasExecuted({ executed, executedSlots }: Machine, slot: number): boolean {
+  return executedSlots?.includes(slot) ?? slot <= executed;
 }
 
 export function isAnswered(machine: Machine, command: Command): boolean {

@@ -32,11 +32,14 @@ interface TimedAct {
 }
 
 /**
- * `lead` means that a simulated leader completes phase 1, but has nothing to propose yet. `down`
- * means that a server crashed before the recording began.
+ * `lead` means that a simulated leader completes phase 1, but has nothing to propose yet, and
+ * `skip` that it begins a ballot without phase 1. `down` means that a server crashed before the
+ * recording began.
  */
 export type RecordedEvent =
-  TraceEvent | { readonly event: 'lead'; readonly ballot: BallotName } | { readonly event: 'down' };
+  | TraceEvent
+  | { readonly event: 'lead' | 'skip'; readonly ballot: BallotName }
+  | { readonly event: 'down' };
 
 /** Replays actions in order. Returns each transition, and the whole sequence as a run. */
 export function replay(
@@ -54,7 +57,7 @@ export function recordActions(
   start: readonly Server[],
   actions: readonly Action[],
 ): Recording & { readonly steps: readonly Transition[] } {
-  const recorder = new RunRecorder(start.length);
+  const recorder = new RunRecorder(start.length, cluster.broken);
   let servers = start;
   const steps = actions.map((action) => {
     const after = step(cluster, servers, action);
@@ -106,9 +109,12 @@ export class RunRecorder {
   readonly #leading = new Map<number, number | undefined>();
   /** The number of groups in each server's log at each call of `endStep`. */
   readonly #stepEnds: (readonly number[])[] = [];
+  readonly #skipsPhaseOne: boolean;
   #time = 0;
 
-  constructor(servers: number) {
+  /** `broken` is the rule that simulated servers break, if any. */
+  constructor(servers: number, broken?: Cluster['broken']) {
+    this.#skipsPhaseOne = broken === 'skip-phase-1';
     this.#logs = Array.from({ length: servers }, () => []);
   }
 
@@ -158,14 +164,22 @@ export class RunRecorder {
     this.#time++;
     if (action.kind === 'deliver') this.#receive(server, JSON.stringify(action.message));
     if (events[0]?.kind === 'campaign') this.#add(server, { kind: 'compute' });
-    for (const event of events) {
-      // A leader may already have accepted its own proposals, which its promise did not report.
-      const isEarlier = ({ ballot }: Vote): boolean => 'slots' in event && ballot < event.ballot;
-      const votes = event.kind === 'promise' ? servers[server]!.votes.filter(isEarlier) : [];
-      this.#recordAct(server, traceEventOf(event, votes));
-    }
+    for (const event of events) this.#recordSimulated(servers[server]!, event);
     for (const message of sent) this.#sendSimulated(message, labelOf(message, events));
     this.#noteLeading(servers[server]!, events);
+  }
+
+  #recordSimulated({ id, votes }: Server, event: PaxosEvent): void {
+    if (this.#skipsPhaseOne && 'slots' in event) {
+      // The leader asks nobody for a promise, and ignores its own votes too.
+      if (event.kind === 'campaign') this.#recordAct(id, { event: 'skip', ballot: event.ballot });
+      return;
+    }
+
+    // A leader may already have accepted its own proposals, which its promise did not report.
+    const isEarlier = ({ ballot }: Vote): boolean => 'slots' in event && ballot < event.ballot;
+    const reported = event.kind === 'promise' ? votes.filter(isEarlier) : [];
+    this.#recordAct(id, traceEventOf(event, reported));
   }
 
   #noteLeading({ id, leading }: Server, events: readonly PaxosEvent[]): void {

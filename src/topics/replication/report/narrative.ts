@@ -4,7 +4,7 @@ import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { breaksRule } from '../protocol/breaks-rule.js';
 import { type Cluster, quorum } from '../protocol/cluster.js';
-import { sameValue, shortValue } from '../protocol/command.js';
+import { executedSlotsOf, sameValue, shortValue } from '../protocol/command.js';
 import type { MessageOf, PaxosMessage, Vote } from '../protocol/message.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
 import type { Server } from '../protocol/server.js';
@@ -103,10 +103,11 @@ class Narrator {
         ? 'It knows no chosen values'
         : `It knows the chosen ${plural(chosen.length, 'value for slot', 'values for slots')} ` +
           ranges(chosen.map(({ slot }) => slot));
+    const executed = executedSlotsOf(machine);
     const done =
-      machine.executed === 0
+      executed.length === 0
         ? 'has executed nothing'
-        : `has executed ${machine.executed === 1 ? 'slot 1' : `slots 1–${machine.executed}`}`;
+        : `has executed ${plural(executed.length, 'slot')} ${ranges(executed)}`;
     const opening = `p${id} campaigns. ${known} and ${done}.`;
     if (this.#cluster.broken === 'skip-phase-1')
       return [opening, `It uses ballot ${campaign.ballot} without asking for promises.`];
@@ -158,7 +159,10 @@ class Narrator {
     const by = this.#reports.get(first.server)?.by ?? [];
     const isNew = this.#servers[first.server]?.leading?.phase !== 2;
     const promisers = list(by.map((p) => `p${p}`));
-    const heading = `Phase 2: p${first.server} has promises from ${promisers}, and proposes:`;
+    const heading =
+      this.#cluster.broken === 'skip-phase-1'
+        ? `Phase 2: p${first.server} proposes:`
+        : `Phase 2: p${first.server} has promises from ${promisers}, and proposes:`;
     return [
       ...(isNew ? [heading] : []),
       ...proposals.map(
@@ -182,11 +186,12 @@ class Narrator {
 
 function choiceWords(it: PaxosEvent, cluster: Cluster): readonly string[] {
   if (it.kind !== 'chosen' || it.ballot === undefined) return [];
+  // More servers may have voted by now, but the leader has not heard from them.
   const votes = quorum(cluster);
   if (2 * votes <= cluster.servers)
     return [
       `Slot ${it.slot}: p${it.server} announces that ${shortValue(it.value)} is chosen, although ` +
-        `only ${votes} of ${cluster.servers} servers voted for it.`,
+        `it has counted votes from only ${votes} of ${cluster.servers} servers.`,
     ];
   const accepted = `Slot ${it.slot}: a quorum has accepted ${shortValue(it.value)}`;
   return [`${accepted}, so it is chosen. p${it.server} tells the others.`];

@@ -7,7 +7,7 @@ import type {
 import { plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
-import { shortValue } from '../protocol/command.js';
+import { hasExecuted, shortValue } from '../protocol/command.js';
 import type { PaxosEvent, ProposalReason } from '../protocol/reaction.js';
 import { atSlot, type Server } from '../protocol/server.js';
 import type { SafetyViolation } from '../protocol/violation.js';
@@ -29,6 +29,7 @@ export function slotsByEvent(
   names: Names,
 ): SlotHistory {
   const texts = stepTexts(story, events, names);
+  const skipsPhaseOne = story.cluster.broken === 'skip-phase-1';
   const steps = events.map((event, i): SlotStep => {
     const words = texts[i]!;
     if (event.kind === 'loss') return { words };
@@ -37,7 +38,7 @@ export function slotsByEvent(
       words,
       learned: done.flatMap((it) => learnedIn(it, servers[it.server]!)),
       standings: servers.map(statusText),
-      asked: done.find((it) => it.kind === 'campaign')?.slots,
+      asked: skipsPhaseOne ? undefined : done.find((it) => it.kind === 'campaign')?.slots,
     };
   });
   return storyHistory(story, steps, violation, names);
@@ -92,7 +93,7 @@ function leaderText(ballot: number): string {
 export function slotState({ chosen, votes, machine }: Server, slot: number): SlotState {
   const known = atSlot(chosen, slot);
   if (known !== undefined) {
-    const kind = slot <= machine.executed ? 'executed' : 'chosen';
+    const kind = hasExecuted(machine, slot) ? 'executed' : 'chosen';
     return { kind, value: shortValue(known.value) };
   }
   const vote = atSlot(votes, slot);

@@ -5,7 +5,7 @@ import { count, plural } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import { shortValue } from '../protocol/command.js';
+import { executedSlotsOf, type Machine, shortValue } from '../protocol/command.js';
 import type { Server } from '../protocol/server.js';
 import { outcomesOf } from '../story/outcomes.js';
 import { recordStory } from '../story/run-of.js';
@@ -15,7 +15,7 @@ import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
 import { stepTexts } from './story-steps.js';
-import { brokenRuleText, SAFETY_WORDS, violationText } from './text.js';
+import { brokenRuleText, ranges, SAFETY_WORDS, violationText } from './text.js';
 
 /*
  * The report of `replicate story`. A story is a scripted Multi-Paxos scenario. `found` is what
@@ -88,13 +88,21 @@ function machineText({ servers }: StoryOutcome): string {
   for (const { id, machine } of servers) {
     const state = Object.entries(machine.store).map(([key, value]) => `${key}=${value}`);
     const words =
-      `${count(machine.executed, 'slot')} executed; ` +
+      `${executedText(machine)}; ` +
       `${state.length === 0 ? 'state is empty' : `state: ${state.join(' ')}`}`;
     addToGroup(groups, words, id);
   }
   return [...groups]
     .map(([words, ids]) => `  ${list(ids.map((id) => `p${id}`))}: ${words}\n`)
     .join('');
+}
+
+/** Counts the executed slots, and lists them if they were not executed in order. */
+function executedText(machine: Machine): string {
+  const slots = executedSlotsOf(machine);
+  const total = `${count(slots.length, 'slot')} executed`;
+  if (machine.executedSlots === undefined) return total;
+  return `${total} (${plural(slots.length, 'slot')} ${ranges(slots)})`;
 }
 
 /** A story and its outcome as JSON data. */
@@ -113,6 +121,7 @@ export function storyData({ title, cluster, start: before }: Story, found: Story
   const after = servers.map(({ id, machine, chosen }) => ({
     server: id,
     executed: machine.executed,
+    ...(machine.executedSlots && { executedSlots: machine.executedSlots }),
     store: machine.store,
     answers: machine.answers,
     log: chosen.map(({ slot, value }) => ({ slot, value: shortValue(value) })),

@@ -49,7 +49,7 @@ export interface Scheduled {
  * servers campaign, crash and recover.
  */
 export function randomSchedule(schedule: Schedule): Scheduled {
-  const recorder = new RunRecorder(schedule.cluster.servers);
+  const recorder = new RunRecorder(schedule.cluster.servers, schedule.cluster.broken);
   return { ...new RandomRun(schedule, recorder).play(), run: recorder.run() };
 }
 

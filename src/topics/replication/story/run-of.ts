@@ -9,7 +9,7 @@ export function runOf(story: Story, found: Pick<StoryOutcome, 'events'>): Run {
 
 /** Records a story, with one step for its initial state and one per story event. */
 export function recordStory(story: Story, { events }: Pick<StoryOutcome, 'events'>): RunRecorder {
-  const recorder = new RunRecorder(story.start.length);
+  const recorder = new RunRecorder(story.start.length, story.cluster.broken);
   for (const { id, isUp } of story.start) if (!isUp) recorder.startDown(id);
   recorder.endStep();
 

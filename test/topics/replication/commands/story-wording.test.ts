@@ -2,11 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { DEFAULT_NAMES } from '../../../../src/support/text/names.js';
+import { newServers } from '../../../../src/topics/replication/protocol/instance.js';
 import { BREAKABLE_RULES } from '../../../../src/topics/replication/protocol/rule.js';
+import { slotsByEvent } from '../../../../src/topics/replication/report/story-slots.js';
+import { playStory } from '../../../../src/topics/replication/story/play-story.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { ROOT } from '../../../folder.js';
 import { draws, law, slowTest } from '../../../law.js';
 import { TAKEOVER } from '../report/stories.js';
+import { CLUSTER } from '../setup.js';
 
 /* What `replicate` says about stories, checked only through its input and output. */
 
@@ -109,12 +114,64 @@ test('the title of a safe story with a broken rule does not praise the leader', 
 });
 
 test.each([
-  ['small-quorums', '', 'although only 1 of 3 servers voted for it', 'a quorum has accepted'],
+  ['small-quorums', '', 'has counted votes from only 1 of 3 servers', 'a quorum has accepted'],
   ['skip-phase-1', '', 'without asking for promises', 'one message covers'],
   ['skip-phase-1', '--slots', 'p0 skips phase 1', 'Phase 1 for'],
+  ['skip-phase-1', '', 'Phase 2: p0 proposes:', 'has promises'],
+  ['skip-phase-1', '', 'p0 skips phase 1 @1', 'prepare'],
+  ['skip-phase-1', '--format svg', 'skips phase 1 @1', 'prepare'],
+  ['skip-phase-1', '--format tikz', 'skips phase 1', 'Phase 1'],
 ])('%s %s is not told as the correct protocol', async (rule, options, truth, falsehood) => {
   const steps = [{ request: 'a1 x=1', to: 0 }, { campaign: 0 }];
   const text = await told({ break: rule, steps }, options);
   expect(text).toContain(truth);
   expect(text).not.toContain(falsehood);
+});
+
+test('no slot is marked as asked about if phase 1 is skipped', () => {
+  const story = {
+    title: undefined,
+    cluster: { ...CLUSTER, broken: 'skip-phase-1' },
+    start: newServers(CLUSTER, 1),
+    steps: [{ kind: 'campaign', server: 0 }],
+    isRequested: () => true,
+  } as const;
+  const { steps } = slotsByEvent(story, playStory(story), DEFAULT_NAMES);
+  expect(steps.map(({ asked }) => asked)).toEqual([undefined, undefined]);
+});
+
+test('a leader that skips phase 1 resends in the ballot of its campaign', async () => {
+  const steps = [{ request: 'a1 x=1', to: 0 }, { campaign: 0 }, { lose: 'all' }, { resend: 0 }];
+  expect(await told({ break: 'skip-phase-1', steps })).toContain('p0 resends @1');
+});
+
+test('the votes that a leader has counted are not told as all the votes', async () => {
+  const steps = [{ request: 'a1 x=5', to: 0 }, { campaign: 0 }, { deliver: 'all' }];
+  const text = await told({ servers: 4, break: 'half-is-majority', steps });
+  expect(text.match(/ accepted @1/g)).toHaveLength(3);
+  expect(text).toContain('although it has counted votes from only 2 of 4 servers.');
+});
+
+test('only the slots that a server has executed count, if it executes past a gap', async () => {
+  // p0 knows slot 3 from the start but never executes it, because it does not learn slot 2.
+  const story = {
+    break: 'execute-past-gap',
+    chosen: { 1: 'a1 x=1', 3: 'a3 y=3' },
+    state: [{ server: 0, waiting: ['b1 z=4'] }],
+    steps: [
+      { campaign: 0 },
+      { deliver: { kind: 'prepare' } },
+      { deliver: { kind: 'promise' } },
+      { deliver: { kind: 'accept', slot: 4 } },
+      { deliver: { kind: 'accepted' } },
+    ],
+  };
+  const text = await told(story);
+  expect(text).toContain('p0: 2 slots executed (slots 1 and 4); state: x=1 z=4\n');
+  expect(text).toContain('p1 and p2: 1 slot executed; state: x=1\n');
+  expect(text).not.toContain('[a3]✓');
+
+  const { after } = JSON.parse(await told(story, '--format json'));
+  expect(after[0]).toMatchObject({ executed: 4, executedSlots: [1, 4] });
+  expect(after[1]).not.toHaveProperty('executedSlots');
 });

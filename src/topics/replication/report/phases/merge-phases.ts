@@ -12,12 +12,13 @@ export interface MergedStep {
   /**
    * The kind of message that the step sends, or another reaction. In an `arrival`, messages arrive
    * and the server does nothing yet, or nothing any more. In `lead`, a leader completes phase 1
-   * with nothing to propose. In `learn`, a server is told a chosen value, and in `ignore`, it does
-   * not act on a request.
+   * with nothing to propose, and in `skip`, it begins a ballot without phase 1. In `learn`, a
+   * server is told a chosen value, and in `ignore`, it does not act on a request.
    */
   readonly kind:
     | Topic['kind']
     | 'lead'
+    | 'skip'
     | 'learn'
     | 'ignore'
     | 'resend'
@@ -80,7 +81,7 @@ function momentsOf({ run, acts }: Recording): readonly Moment[] {
 type Kind = MergedStep['kind'];
 
 /** The steps that no other step is merged across. */
-const BARRIERS: readonly Kind[] = ['prepare', 'crash', 'recover', 'resend'];
+const BARRIERS: readonly Kind[] = ['prepare', 'skip', 'crash', 'recover', 'resend'];
 
 class Merger {
   readonly steps = new Set<MergedStep>();
@@ -137,6 +138,7 @@ class Merger {
       this.#step(server, kind, ballot, [...earlier, ...received]);
     switch (event.event) {
       case 'prepare':
+      case 'skip':
       case 'down':
       case 'crash':
       case 'recover':
@@ -163,7 +165,9 @@ class Merger {
 
   /** Only a leader sends without an event, and it does so in the ballot of its last campaign. */
   #resend(server: number): MergedStep {
-    const campaign = this.#lanes[server]!.findLast(({ kind }) => kind === 'prepare');
+    const campaign = this.#lanes[server]!.findLast(
+      ({ kind }) => kind === 'prepare' || kind === 'skip',
+    );
     return this.#step(server, 'resend', campaign?.ballot, []);
   }
 

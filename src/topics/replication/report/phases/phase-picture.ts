@@ -75,6 +75,7 @@ const LOOKS: Readonly<Record<MergedStep['kind'], StepLook>> = {
   prepare: { heading: 'prepare', phase: 'Phase 1' },
   promise: { heading: 'promise', phase: 'Phase 1' },
   lead: { heading: 'leads', phase: 'Phase 1' },
+  skip: { heading: 'skips phase 1' },
   accept: { heading: 'accept', phase: 'Phase 2' },
   accepted: { heading: 'accepted', phase: 'Phase 2' },
   chosen: { heading: 'chosen', phase: 'Learning' },
