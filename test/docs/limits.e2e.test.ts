@@ -43,6 +43,10 @@ const story = (losses: number): string =>
   {"campaign":0},{"deliver":{"kind":"prepare"}},{"deliver":{"kind":"promise"}}
   ${',{"lose":"all"},{"resend":0}'.repeat(losses)}]}`;
 
+/** The same leader resends its proposals so many times, and they all stay in transit. */
+const resends = (times: number): string =>
+  story(0).replace(/]}$/, `${',{"resend":0}'.repeat(times)}]}`);
+
 /** A server promises the same ballot so many times. */
 const log = (events: number): string =>
   '{"format":"sameview/replication-trace","version":1,"servers":["p0"]}\n' +
@@ -214,6 +218,16 @@ const LIMITS: readonly Limit[] = [
     what: 'Zigzag paths in a list',
     maximum: '100,000',
     past: { line: 'recover zigzag - p0.1 --limit 100001', stdin: exchanges(1) },
+  },
+  {
+    what: 'Steps in a story',
+    maximum: '9,999',
+    past: { line: 'replicate -', stdin: resends(9997) },
+  },
+  {
+    what: 'Memory for the events of a story',
+    maximum: '450 MB (estimated)',
+    past: { line: 'replicate -', stdin: resends(500) },
   },
   {
     what: 'Events in a story',

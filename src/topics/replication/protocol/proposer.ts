@@ -136,9 +136,14 @@ function freeSlot(server: Server): number {
 
 /** The first request that is not yet proposed or chosen. */
 function nextCommand(server: Server): Command | undefined {
-  const placed = [...server.chosen, ...pendingOf(server)];
+  const placed = [...server.chosen, ...pendingOf(server)].map(({ value }) => value);
+  // A placed request is usually the same object, which is much faster to find than an equal one.
+  const objects = new Set(placed);
   return server.waiting.find(
-    (it) => !isAnswered(server.machine, it) && !placed.some(({ value }) => sameValue(value, it)),
+    (it) =>
+      !objects.has(it) &&
+      !isAnswered(server.machine, it) &&
+      !placed.some((value) => sameValue(value, it)),
   );
 }
 

@@ -24,10 +24,11 @@ import {
 import type { Vote } from '../protocol/message.js';
 import type { BreakableRule } from '../protocol/rule.js';
 import { newServer, type Server } from '../protocol/server.js';
-import { MAX_EVENTS } from './play-story.js';
+import { MAX_EVENTS, MAX_MEGABYTES } from './play-story.js';
 import { possibleStart, type StartPart } from './possible-start.js';
 import type { ImpossibleStep, MessageFilter, Story, StoryStep } from './story.js';
 import { replicationSchema, STEPS } from './story-schema.js';
+import { withoutSurplusSteps } from './surplus-steps.js';
 
 /** A story or a parse error. `impossible` locates and explains a step that cannot be played. */
 export type StoryResult =
@@ -68,7 +69,7 @@ const readDocument = documentReader('replication', replicationSchema);
 
 /** Parses a story (a scripted Multi-Paxos scenario) from a complete JSON document. */
 export function parseStory(bytes: Uint8Array): StoryResult {
-  const json = readDocument(bytes);
+  const json = readDocument(withoutSurplusSteps(bytes));
   if (json.kind === 'invalid') return toInvalid(withStepHint(json.diagnostic));
   try {
     return new StoryReader(json).read();
@@ -316,6 +317,11 @@ const IMPOSSIBLE = {
     code: 'story.too-large',
     message: `this step takes the story over the limit of ${grouped(MAX_EVENTS)} events`,
     hint: 'use fewer servers or fewer undecided slots',
+  },
+  'too-much-memory': {
+    code: 'story.too-large',
+    message: `this step takes the story over the memory limit of ${MAX_MEGABYTES} MB`,
+    hint: 'use fewer requests or messages, or split the story before this step',
   },
 } as const satisfies Record<ImpossibleStep['reason'], Omit<Diagnostic, 'at'>>;
 

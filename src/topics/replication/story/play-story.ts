@@ -10,9 +10,13 @@ import type {
   StoryOutcome,
   StoryStep,
 } from './story.js';
+import { transitionSize } from './transition-size.js';
 
 /** Maximum number of events in a story. Each event stores the state of every server. */
 export const MAX_EVENTS = 20_000;
+
+/** Maximum estimated size of a story's events. It leaves room for the report in a 512 MB heap. */
+export const MAX_MEGABYTES = 450;
 
 /**
  * Plays a story (a scripted Multi-Paxos scenario), stopping early if safety is violated or a step
@@ -28,6 +32,8 @@ class Player {
   readonly #events: StoryEvent[] = [];
   /** The index of the current step. */
   #step = 0;
+  /** The estimated size of the events so far. */
+  #bytes = 0;
   #servers: readonly Server[];
   readonly #inTransit: PaxosMessage[] = [];
   #violation: SafetyViolation | undefined;
@@ -102,13 +108,19 @@ class Player {
 
   #apply(action: Action): void {
     const transition = step(this.story.cluster, this.#servers, action);
+    const before = this.#servers[serverOf(action)]!;
+    this.#bytes += transitionSize(before, transition);
+    if (this.#bytes > MAX_MEGABYTES * 1e6) {
+      this.#reject('too-much-memory');
+      return;
+    }
+
     this.#add({ kind: 'action', step: this.#step, action, transition });
-    const before = this.#servers[serverOf(action)];
     this.#servers = transition.servers;
     for (const message of transition.sent) this.#inTransit.push(message);
     // Checking this server is enough, because no other changed and the previous state was safe.
     const after = this.#servers[serverOf(action)]!;
-    if (after.chosen !== before?.chosen || after.machine !== before.machine)
+    if (after.chosen !== before.chosen || after.machine !== before.machine)
       this.#violation = violationOf(after, this.#servers, this.story.isRequested);
   }
 

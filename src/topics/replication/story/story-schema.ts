@@ -113,6 +113,9 @@ const step = {
   minProperties: 1,
 } as const;
 
+/** Maximum number of steps in a story. */
+export const MAX_STEPS = 9999;
+
 export const replicationSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
   title: 'sameview/replication 1',
@@ -150,7 +153,7 @@ export const replicationSchema = {
       additionalProperties: value,
     },
     state: { type: 'array', items: state },
-    steps: { type: 'array', items: step, maxItems: 9999 },
+    steps: { type: 'array', items: step, maxItems: MAX_STEPS },
   },
   required: ['format', 'version', 'servers', 'steps'],
   additionalProperties: false,

@@ -59,5 +59,6 @@ export interface ImpossibleStep {
     | 'is-up'
     | 'no-leader'
     | 'low-ballot'
-    | 'too-many-events';
+    | 'too-many-events'
+    | 'too-much-memory';
 }
