@@ -161,6 +161,15 @@ export class Geometry {
     return this.#columns.lossBar(to);
   }
 
+  /** Returns where a lost message turns to its bar, if a straight line would hide another one. */
+  turn(arrow: Arrow): Point | undefined {
+    const share = arrow.fate === 'lost' ? this.#columns.turnOf?.(arrow) : undefined;
+    if (share === undefined) {
+      return undefined;
+    }
+    return along(this.point(arrow.from), this.point(arrow.to), share);
+  }
+
   /** Returns the centre of a crash. In a round, it moves to a gap between the arrows. */
   crash(at: Spot): Point {
     const preferred = moved(this.point(at), this.#columns.crashOffset(at));
@@ -180,7 +189,7 @@ export class Geometry {
       (arrow) =>
         arrow.from.column === at.column && (arrow.from.row === at.row || passes(arrow, at)),
     );
-    const segments = nearby.map((arrow) => this.#segment(arrow));
+    const segments = nearby.flatMap((arrow) => this.#segments(arrow));
     return crashPlace(range, cross, segments);
   }
 
@@ -196,11 +205,20 @@ export class Geometry {
 
   /** Whether none of these messages passes through a box. */
   isClear(place: CentredBox, arrows = this.diagram.arrows): boolean {
-    return !arrows.some((arrow) => isCrossed(place, this.#segment(arrow)));
+    return !arrows.some((arrow) => this.#segments(arrow).some((it) => isCrossed(place, it)));
   }
 
-  #segment(arrow: Arrow): Segment {
-    return { from: this.point(arrow.from), to: this.tip(arrow) };
+  #segments(arrow: Arrow): readonly Segment[] {
+    const from = this.point(arrow.from);
+    const to = this.tip(arrow);
+    const turn = this.turn(arrow);
+    if (turn === undefined) {
+      return [{ from, to }];
+    }
+    return [
+      { from, to: turn },
+      { from: turn, to },
+    ];
   }
 
   /** Returns the centre of a row's input. */

@@ -210,10 +210,10 @@ law([subjects, fc.integer({ min: 400, max: 900 })], { numRuns: draws(300) })(
         const isTaken = heads.some(({ x, y }) => x === end.x && y === end.y);
         expect(isTaken || geometry.tip(lost).x === end.x).toBe(true);
 
-        // Extended to the end of the round, the lines of one sender are well apart.
+        // Extended to the end of the round, the lines that leave one sender are well apart.
         const from = geometry.point(lost.from);
         const aimOf = (arrow: Arrow) => {
-          const tip = geometry.tip(arrow);
+          const tip = geometry.turn(arrow) ?? geometry.tip(arrow);
           return ((tip.y - from.y) * (end.x - from.x)) / (tip.x - from.x) / geometry.rowHeight;
         };
         const siblings = diagram.arrows.filter(

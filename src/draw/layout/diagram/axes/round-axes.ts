@@ -34,11 +34,22 @@ export const CELL_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, row
       return Math.max(0.65 * width, width - 3.5 * metrics.cross);
     },
     lossBar(to) {
+      if (hasArrowhead(diagram, to)) {
+        return rounds.barBeforeArrowheads(to.column);
+      }
+      return { x: rounds.messageEnds(to.column).arrival, radius: fullBarRadius(metrics) };
+    },
+    turnOf(lost) {
+      const { from, to } = lost;
       const { departure, arrival } = rounds.messageEnds(to.column);
-      const early = rounds.barBeforeArrowheads(to.column);
-      const late = { x: arrival, radius: fullBarRadius(metrics) };
-      const steepening = (arrival - departure) / (early.x - departure);
-      return needsEarlyBar(diagram, to, steepening) ? early : late;
+      const barShare =
+        (rounds.barBeforeArrowheads(to.column).x - departure) / (arrival - departure);
+      if (!hasArrowhead(diagram, to) || !wouldHideAnother(diagram, lost, 1 / barShare)) {
+        return undefined;
+      }
+      // The more rows it spans, the later it turns, so that its last part stays short.
+      const rows = Math.abs(to.row - from.row);
+      return barShare * Math.max(0.5, 1 - 1 / rows);
     },
   };
 });
@@ -105,23 +116,34 @@ function roundWidthOf({ rows, arrows }: Diagram, metrics: Metrics, rowHeight: nu
   return Math.min(roundMax, Math.max(roundMin, forSlope, forLabels));
 }
 
+/** Whether a message arrives at a spot, so that a cell's lost messages must stop short of it. */
+function hasArrowhead({ arrows }: Diagram, { row, column }: Spot): boolean {
+  return arrows.some(
+    ({ hidden, fate, to }) =>
+      !hidden && fate === 'received' && to.row === row && to.column === column,
+  );
+}
+
 /**
- * Whether a cell's lost messages must stop short of a spot, to avoid an arrowhead there. That makes
- * them steeper by the factor `steepening`, so they go all the way if one would then hide another.
+ * Whether a straight line to an early bar would run along another message from the same sender.
+ * The line is steeper than the message's own course by the factor `steepening`.
  */
-function needsEarlyBar({ arrows }: Diagram, to: Spot, steepening: number): boolean {
-  const inRound = arrows.filter((arrow) => !arrow.hidden && arrow.to.column === to.column);
-  const incoming = inRound.filter((arrow) => arrow.to.row === to.row);
-  const passing = inRound.filter((arrow) => arrow.to.row !== to.row);
+function wouldHideAnother(diagram: Diagram, { from, to }: Arrow, steepening: number): boolean {
+  const aimedRow = from.row + (to.row - from.row) * steepening;
+  const siblings = diagram.arrows.filter(
+    (arrow) =>
+      !arrow.hidden &&
+      arrow.from.row === from.row &&
+      arrow.to.column === to.column &&
+      arrow.to.row !== to.row,
+  );
+  // Two lines look like one if they diverge by less than about half a row in a whole round.
+  const nearby = siblings.filter((arrow) => Math.abs(arrow.to.row - aimedRow) < 0.45);
 
-  const wouldHideAnother = ({ from }: Arrow): boolean => {
-    const aimedRow = from.row + (to.row - from.row) * steepening;
-    const siblings = passing.filter((arrow) => arrow.from.row === from.row);
-    // Two lines look like one if they diverge by less than about half a row in a whole round.
-    return siblings.some((arrow) => Math.abs(arrow.to.row - aimedRow) < 0.45);
-  };
-
-  const hasArrowhead = incoming.some(({ fate }) => fate === 'received');
-  const lost = incoming.filter(({ fate }) => fate === 'lost');
-  return hasArrowhead && !lost.some(wouldHideAnother);
+  // A sibling that runs straight to an early bar is steeper too, and so it is out of the way.
+  const keepsCourse = (sibling: Arrow): boolean =>
+    sibling.fate !== 'lost' ||
+    !hasArrowhead(diagram, sibling.to) ||
+    wouldHideAnother(diagram, sibling, steepening);
+  return nearby.some(keepsCourse);
 }

@@ -42,6 +42,8 @@ export interface PlacedColumns {
   crashOffset(at: Spot): number;
   /** Returns the bar that stops the messages that are lost on their way to a spot. */
   lossBar(to: Spot): LossBar;
+  /** Returns the share of its course after which a lost message turns to its bar, if it must. */
+  turnOf?(lost: Arrow): number | undefined;
 }
 
 /** A short vertical stroke across the receiver's line. */
@@ -57,6 +59,7 @@ export interface PanelPositions {
   y(row: number): number;
   point(spot: Spot): Point;
   tip(arrow: Arrow): Point;
+  turn(arrow: Arrow): Point | undefined;
   boxesIn(row: number): readonly CentredBox[];
 }
 
@@ -69,8 +72,14 @@ export function axisWithoutBoxes(placeColumns: TimeAxis['placeColumns']): TimeAx
     boxHeight: () => 0,
     minRowHeight: () => 0,
     // A lost message may keep its course for the share `reach`, before it turns to its bar.
-    bends: (positions, { fate, from, to, reach }) =>
-      fate === 'lost' && reach ? [along(positions.point(from), positions.point(to), reach)] : [],
+    bends(positions, arrow) {
+      const { fate, from, to, reach } = arrow;
+      if (fate === 'lost' && reach) {
+        return [along(positions.point(from), positions.point(to), reach)];
+      }
+      const turn = positions.turn(arrow);
+      return turn ? [turn] : [];
+    },
     breakCosts: (_, inTransit) => inTransit,
     cutSegment: (arrow) => arrow,
     withRoomForLetters: (_, metrics) => metrics,

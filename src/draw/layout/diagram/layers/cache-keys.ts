@@ -12,9 +12,10 @@ import { endsAtBar } from './messages.js';
 
 export function messageKey(geometry: Geometry, arrow: Arrow): string {
   const { from, to, fate, tampered, control, cut, reach, tells } = arrow;
-  // The place of a bar depends on the other arrows.
+  // The place of a bar, and the way to it, depend on the other arrows.
   const barX = endsAtBar(arrow) ? geometry.lossBar(to).x : undefined;
-  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${barX}`;
+  const turnX = geometry.turn(arrow)?.x;
+  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${barX} ${turnX}`;
   return `${course} ${fate} ${tampered} ${control} ${tells} ${shownEmphasis(arrow)}`;
 }
 
