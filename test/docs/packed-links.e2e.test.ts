@@ -1,5 +1,5 @@
 import { execSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../folder.js';
@@ -36,14 +36,17 @@ function relativeLinks(page: string) {
   });
 }
 
-test('each link in the installed package leads to a packed file, and to its section', () => {
+test('each link leads to its section, and in the README and the manual to a packed file', () => {
   const files = packedFiles();
   const links = files.filter((file) => file.endsWith('.md')).flatMap(relativeLinks);
 
-  const dead = links.filter(({ target, anchor }) => {
-    const isPacked = files.some((file) => `${file}/`.startsWith(`${target}/`));
+  const dead = links.filter(({ page, target, anchor }) => {
+    const isForUsers = page === 'README.md' || page.startsWith('docs/');
+    const exists = isForUsers
+      ? files.some((file) => `${file}/`.startsWith(`${target}/`))
+      : existsSync(ROOT + target);
     const namesSection = anchor !== undefined && target.endsWith('.md');
-    return !isPacked || (namesSection && !anchorsOf(target).includes(anchor));
+    return !exists || (namesSection && !anchorsOf(target).includes(anchor));
   });
   expect(links.length).toBeGreaterThan(200);
   expect(dead).toEqual([]);
