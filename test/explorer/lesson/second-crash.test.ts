@@ -8,7 +8,7 @@ import { reachable } from './reachable.js';
 const game = new LessonProgress().game(trick);
 const states = reachable(game).filter(({ play }) => !play.isDone);
 
-test('a move is refused exactly if it needs a third crash', () => {
+test('a move is rejected exactly if it needs a third crash', () => {
   for (const { play, actions } of states.filter((state) => !state.play.isBroken)) {
     for (const move of trick.handles(play)) {
       const isThird = play.run.crashes.length === 2 && !crashIn(play.run, move.process);
@@ -18,7 +18,7 @@ test('a move is refused exactly if it needs a third crash', () => {
   }
 });
 
-test('neither a sentence nor "Show a move" recommends a move that is refused', () => {
+test('neither a sentence nor "Show a move" recommends a move that is rejected', () => {
   const advised = states.filter(({ play }) => /drop one of p3|Crash that process/.test(play.words));
   expect(advised.length).toBeGreaterThan(2);
   for (const { play, actions } of advised)

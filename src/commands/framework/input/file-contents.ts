@@ -7,7 +7,7 @@ import {
   mayDeclareFormat,
 } from '../../../support/input/recognition/declaration.js';
 
-/** What one pass over a file reveals. */
+/** What reading a file once reveals. */
 export interface FileContents {
   /** The first bytes, which are all bytes of a small file. */
   readonly start: Uint8Array;

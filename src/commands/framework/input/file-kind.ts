@@ -18,7 +18,7 @@ interface Treatment {
   readonly needsScenario?: true;
   /** Whether it is known to contain a proof, if only as a quotation. */
   readonly holdsProof?: true;
-  /** What a note says if a command passes over it. Such a note never fails the command. */
+  /** What a note says if a command skips it. Such a note never fails the command. */
   readonly doubt?: SkippedFile['reason'];
 }
 

@@ -8,7 +8,7 @@ import { layOutChain } from '../../../../src/draw/table/table-figure.js';
 import { composeExcerpt } from '../../../../src/report/figure-content/compose-excerpt.js';
 import { runToEnd } from '../../../../src/support/work.js';
 
-/** A table with all messages, in which `sender` crashes and misses the last processes, or just one. */
+/** A table with all messages, in which `sender` crashes and misses the last processes, or one. */
 function table(n: number, rounds: number, sender: number): Figure {
   const others = [...Array(n).keys()].filter((process) => process !== sender);
   const reached = [

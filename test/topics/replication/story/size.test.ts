@@ -13,16 +13,16 @@ function requests(length: number): readonly object[] {
 }
 
 /** The diagnostic for a story that cannot be read or played, if there is one. */
-function refusal(bytes: Buffer): object | undefined {
+function rejection(bytes: Buffer): object | undefined {
   const result = parseStory(bytes);
   if (result.kind === 'invalid') return result.diagnostic;
   const { impossible } = playStory(result.story);
   return impossible && result.impossible(impossible);
 }
 
-test.each([10_000, 10_001, 650_000])('a story with %i steps is refused at its steps', (length) => {
+test.each([10_000, 10_001, 650_000])('a story with %i steps is rejected at its steps', (length) => {
   const bytes = storyBytes(Array(length).fill({ request: 'a1 x=1', to: 0 }), { title: '"[{,\\' });
-  expect(refusal(bytes)).toMatchObject({
+  expect(rejection(bytes)).toMatchObject({
     code: 'format.schema',
     at: { line: 1, column: bytes.indexOf('"steps":') + '"steps":'.length + 1, pointer: '/steps' },
     message: 'steps must have at most 9999 entries',
@@ -37,8 +37,8 @@ test('only steps beyond the limit are left out before parsing', () => {
   expect(JSON.parse(shortened.toString()).steps).toHaveLength(10_000);
 });
 
-test('a story is refused at the request that would take it over the memory limit', () => {
-  expect(refusal(storyBytes(requests(9999)))).toMatchObject({
+test('a story is rejected at the request that would take it over the memory limit', () => {
+  expect(rejection(storyBytes(requests(9999)))).toMatchObject({
     code: 'story.too-large',
     at: { pointer: '/steps/8017' },
     message: 'this step takes the story over the memory limit of 450 MB',
@@ -47,5 +47,5 @@ test('a story is refused at the request that would take it over the memory limit
 
 test('a story may have 9,999 steps if they keep little state', () => {
   const steps = Array.from({ length: 9999 }, (_, i) => (i % 2 ? { recover: 0 } : { crash: 0 }));
-  expect(refusal(storyBytes(steps))).toBeUndefined();
+  expect(rejection(storyBytes(steps))).toBeUndefined();
 });
