@@ -151,6 +151,9 @@ describe('the choice', () => {
     const mine = instance({});
     class Quiet extends (mine.constructor as ObjectConstructor) {}
     expect(testedIn({ default: mine, Quiet, Mine: mine.constructor }).rivals).toEqual(['Quiet']);
+
+    const quiet = Object.create(Quiet.prototype);
+    expect(testedIn({ default: mine, Quiet, quiet }).rivals).toEqual(['quiet']);
   });
 
   test('gives a name to an instance with private fields, and to a named export', () => {

@@ -4,7 +4,14 @@ import { list } from '../../../../support/text/list.js';
 import { type Algorithm, FUNCTIONS, shapeFault } from '../../algorithm/algorithm.js';
 import { isCheck } from '../../engine/runtime/simulator/invariant.js';
 import { type TestedCode, testedCode } from '../../engine/runtime/tested-code.js';
-import { exportsOf, isAttempt, isComplete, isSubclass, resemblesAlgorithm } from './exports.js';
+import {
+  exportsOf,
+  isAttempt,
+  isComplete,
+  isSubclass,
+  levelsOf,
+  resemblesAlgorithm,
+} from './exports.js';
 import { moduleWarnings } from './module-warnings.js';
 import type { Exports } from './modules.js';
 
@@ -112,9 +119,13 @@ function completeExports(all: Exports): readonly string[] {
 
 function untestedExports(all: Exports, meant: Meant): Pick<TestedCode, 'others' | 'rivals'> {
   const isRival = (name: string): boolean => isSubclass(all[name], meant.value);
-  const others = Object.keys(all).filter(
-    (name) => all[name] !== meant.value && (isAttempt(all[name]) || isRival(name)),
-  );
+  // An exported instance stands for its class, because only the instance can be chosen.
+  const classes = new Set(Object.values(all).map((value) => levelsOf(value)[1]?.constructor));
+  const others = Object.keys(all).filter((name) => {
+    const value = all[name];
+    const hasInstance = typeof value === 'function' && classes.has(value);
+    return value !== meant.value && !hasInstance && (isAttempt(value) || isRival(name));
+  });
   return { others, rivals: meant.isGuess ? others : others.filter(isRival) };
 }
 
@@ -141,7 +152,7 @@ function refusalOf({ name, value }: Meant, all: Exports, isNamedByUser: boolean)
   const fault = shapeFault(value, { needsName: false });
   if (isNamedByUser) {
     const hint =
-      complete.length === 0
+      complete.length === 0 || 'receive' in Object(Object(value).prototype)
         ? exportHint({ value, ...all })
         : { hint: `use ${list(complete, 'or')}` };
     const reason =
