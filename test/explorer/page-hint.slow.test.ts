@@ -26,7 +26,7 @@ async function errorOnPage(text: string) {
 }
 
 law([fc.constantFrom(...DRAFTS)], { numRuns: draws(100) })(
-  "a rejected draft's page has the hint that check gives, unless that introduces new lines",
+  "a rejected draft's page has the hint that check gives",
   async (text) => {
     const { exit, stdout } = await sameview('check - --reporter json', { stdin: text });
     if (!premise(exit !== 0)) return;
@@ -35,8 +35,7 @@ law([fc.constantFrom(...DRAFTS)], { numRuns: draws(100) })(
     const editor = await inEditor(text);
     expect((await editor.findFix?.())?.hint).toBe(error.hint);
 
-    const addsLines = error.fix?.edits.some((edit: { text: string }) => edit.text.includes('\n'));
-    expect((await errorOnPage(text)).hint).toBe(addsLines ? editor.fault?.hint : error.hint);
+    expect((await errorOnPage(text)).hint).toBe(error.hint);
   },
 );
 

@@ -26,12 +26,6 @@ export async function advisedError(
   const diagnosis = await diagnosisOf(checked, 'all', renumberingOf?.(checked));
   const { shown, diagnostics } = diagnosis;
   const fixed = searchesFix ? await firstErrorWithFix(checked, diagnosis) : diagnostics[0];
-  if (terminal) {
-    return { shown, error: fixed };
-  }
-
-  // A hint that introduces new lines makes no sense without them.
-  const { fix, ...error } = fixed;
-  const addsLines = fix?.edits.some(({ text }) => text.includes('\n'));
-  return { shown, error: addsLines ? diagnostics[0] : error };
+  const { fix: _, ...withoutEdit } = fixed;
+  return { shown, error: terminal ? fixed : withoutEdit };
 }

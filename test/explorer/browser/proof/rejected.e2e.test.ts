@@ -79,7 +79,7 @@ test.each(Object.entries(REJECTED))(
 );
 
 test.each(['a wrong witness', 'too many crashes'] as const)(
-  'the reason and the hint for %s are printed once, each on its own line',
+  'the reason and the hint for %s each get their own line',
   async (kind) => {
     const [chain, verdict, reason, step] = REJECTED[kind];
     const visit = await chromium.explore('-', { stdin: `sameview/chain 1\n${chain}\n` });
@@ -90,7 +90,7 @@ test.each(['a wrong witness', 'too many crashes'] as const)(
       })),
     );
     expect(await visit.text('.top .verdict')).toMatch(
-      /^rejected: <stdin>:\d+:\d+: [a-z.-]+(: link 1 is invalid)?$/,
+      /^rejected: <stdin>:\d+:\d+: [a-z.-]+: (link 1|the 4th execution) is invalid(: 2 [^:]*)?$/,
     );
   },
 );
