@@ -194,7 +194,7 @@ function layoutIn(
   });
   const shownLines = lines.map(({ line }) => line);
   const opening = questionOpening(table, shownLines, grid, legend);
-  const headed = blocks.with(0, stack([...opening, itemAt(blocks, 0)], 0.7 * gap, 'left'));
-  const last = stack([itemAt(headed, -1), ...paragraph(table.caption, grid)], gap / 2, 'left');
+  const headed = blocks.with(0, stack([...opening, itemAt(blocks, 0)], gap / 2, 'left'));
+  const last = stack([itemAt(headed, -1), ...paragraph(table.caption, grid)], 0.8 * gap, 'left');
   return { parts: headed.with(-1, last), gap, grid };
 }

@@ -151,18 +151,19 @@ export function sentenceOf(note: string): string {
 /** Replaces the argument around a table. The notes stay, because they belong to the legend. */
 export function withTableCaption<T extends ChainTable | ProofTable>(table: T, caption = ''): T {
   const scenes = table.kind === 'chain-table' && table.scenes;
+  const isTask = table.kind === 'chain-table' && table.question !== undefined;
   return {
     ...table,
     claim: undefined,
     lead: [],
     cellNote: undefined,
-    task: undefined,
+    task: (isTask && caption) || undefined,
     otherAnswers: undefined,
     // In a chain's table, these lines say which executions it shows.
     definitions: caption && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
     rows: table.rows.map((row) => (row.role === 'close-up' ? { ...row, remark: undefined } : row)),
     contradiction: undefined,
-    caption: caption || undefined,
+    caption: (!isTask && caption) || undefined,
     ...(scenes && { scenes: () => withTableCaption(scenes(), caption) }),
   };
 }

@@ -166,6 +166,12 @@ test('prose has 10 points, and the task and the answers are bold', async () => {
   expect(stdout).toContain('{{\\boldmath\\textbf{$p_{1}$}}}');
 });
 
+test("a caption takes the place of a question's task", async () => {
+  const words = await wordsOf("-n 3 -f 1 --blank-witnesses --caption 'Zeugen?' --format svg");
+  expect(words).toMatch(/^Zeugen\? Each frame/);
+  expect(words.match(/Zeugen/g)).toHaveLength(1);
+});
+
 test('headings are left out only if they would take another page', async () => {
   const question = async (n: number) =>
     (await sameview(`draw -n ${n} -f 1 --blank-witnesses --format tikz`)).stdout;
