@@ -61,11 +61,9 @@ function repeatedError(faults: readonly ChainFault[], index: number): Diagnostic
     const at = positionOf(other);
     return at?.line === place.line && at.column === place.column;
   };
-  const isExplained = faults.some((other, i) =>
-    underlyingFault(other) === other
-      ? isThere(other)
-      : i < index && isThere(underlyingFault(other)),
-  );
+  // The diagnostic that points at the error explains it, or else the first one that is about it.
+  const isAboutIt = (other: ChainFault): boolean => isThere(underlyingFault(other));
+  const isExplained = (faults.find(isThere) ?? faults.find(isAboutIt)) !== fault;
   const message = `the chain from all 1 is no proof, because of the error on line ${place.line}`;
   return isExplained ? { code: fault.rejected.fault.code, at: fault.at, message } : undefined;
 }

@@ -2,7 +2,6 @@ import { assert, describe, expect, test } from 'vitest';
 import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { slowTest } from '../../law.js';
 import { PROOFS } from '../fix/drafts.js';
 
 const text = (...lines: readonly string[]) => `sameview/chain 2\n${lines.join('\n')}\n`;
@@ -25,7 +24,7 @@ const P0_RESTORED = [
 describe('a true ≈', () => {
   const outline = text('n=4 f=1', 'α^i ≈ α_{n-1}^i ~ β_{n-1}^i ≈ α^{i+1}');
 
-  slowTest('gets the same advice from verify as from check', async () => {
+  test('gets the same advice from verify as from check', async () => {
     const advice = 'Add "α_j^i ~ α_{j+1}^i", which holds in every instance';
     expect((await sameview('check -', { stdin: outline })).stdout).toContain(advice);
 
@@ -36,7 +35,7 @@ describe('a true ≈', () => {
     expect(stdout).not.toContain('did you mean');
   });
 
-  slowTest('is no typo where check forbids gaps, and its answer is not given away', async () => {
+  test('is no typo where check forbids gaps, and its answer is not given away', async () => {
     const { hint } = await firstError('check - --claim bound', outline);
     expect(hint).toContain('write out');
     expect(hint).not.toMatch(/did you mean|Add "/);
@@ -48,7 +47,7 @@ describe('a line that must be changed', () => {
     line.replace(/\b[01]{3}\b/, (inputs) => [...inputs].reverse().join('')),
   );
 
-  slowTest.each([
+  test.each([
     ['has too many crashes', [...P0_RESTORED, '~ 100 p1@1-p0', '~ 100 p1@1 p2@1']],
     ['gives up on a process', [...P0_RESTORED, '~ 100 p1@1-p0', '~ 100 p2@1-p0']],
     ['counts inputs from the right', reversed],
@@ -58,25 +57,25 @@ describe('a line that must be changed', () => {
     expect(stdout).not.toMatch(/Open goals|can come next/);
   });
 
-  slowTest('is told to delete a leftover crash on every line that has it', async () => {
+  test('is told to delete a leftover crash on every line that has it', async () => {
     const lines = [...P0_RESTORED, '~ 100 p0@1 p1@1-p0', '~ 100 p0@1 p1@1'];
     const { hint, fix } = await firstError('check -', text(...lines));
     expect(hint).toMatch(/p0 was restored on line 8.*delete "p0@1" from here to line 10/);
     expect(fix.edits).toMatchObject([9, 10].map((line) => ({ line, text: '' })));
   });
 
-  slowTest('gets the lines that restore a process, if its hint asks for them', async () => {
+  test('gets the lines that restore a process, if its hint asks for them', async () => {
     const stdin = text(...P0_RESTORED.slice(0, 5), '~ 100 p0@1 p1@1-p2');
     const { stdout } = await sameview('check - --next', { stdin });
     expect(stdout).toMatch(/p0 was not restored.*restore p0.*can come next/s);
   });
 
-  slowTest('is a typo if only its own inputs look reversed', async () => {
+  test('is a typo if only its own inputs look reversed', async () => {
     const { hint } = await firstError('check -', text(...P0_RESTORED.with(5, '~ 101 p0@1-p1')));
     expect(hint).toContain('did you mean 100 instead of 101');
   });
 
-  slowTest('is told where the inputs start, and gets no inserted links', async () => {
+  test('is told where the inputs start, and gets no inserted links', async () => {
     const { hint, fix } = await firstError('check -', text(...reversed));
     expect(hint).toMatch(/inputs start with p0 on the left.*The proof is then complete/);
     expect(JSON.stringify(fix.edits)).not.toContain('\\n');
