@@ -29,6 +29,7 @@ import { secondCrashCause } from './second-crash.js';
 import { skippedBetaCause } from './skipped-beta.js';
 import { slideNotationHint } from './slide-notation.js';
 import { unknownProcessCause } from './unknown-process.js';
+import { unprovableModelHint } from './unprovable-model.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
 export async function causesOf(
@@ -60,6 +61,7 @@ export async function causesOf(
       numbering ??
       deadEnd ??
       ofText ??
+      plainCause(unprovableModelHint(fault, checked)) ??
       withReceiverAsWitness(linkCause(fault, checked), fault, checked)
     );
   };

@@ -1,5 +1,4 @@
 import type { Model } from '../../kernel/model/model.js';
-import { capitalize } from '../../support/text/capitalize.js';
 
 /** For each field of a model: the option that sets it, and what the user typed to require it. */
 export type ModelOrigins = Readonly<
@@ -30,6 +29,6 @@ export function modelHint(
   const [source, remedy] = requiredBy.startsWith(`${option} `)
     ? [`${requiredBy} requires this`, `use ${own} for the file as it is`]
     : [`${requiredBy} implies ${wanted}`, `add ${own} for the file as it is`];
-  const alternative = noProof ? `. ${capitalize(noProof)}` : `, or ${inFile}`;
+  const alternative = noProof ? `, since ${noProof}` : `, or ${inFile}`;
   return `${source}; ${remedy}${alternative}`;
 }

@@ -12,7 +12,6 @@ import { briefExecution } from '../../model/notation/notation.js';
 import { problemFields } from '../../model/problem/describe.js';
 import { chainProblem } from '../../model/problem/problem.js';
 import { normalizeModel } from '../../model/variant.js';
-import { whyNoProof } from '../../similarity/generate/provable.js';
 import { count, plural } from '../../support/text/count.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader } from '../read/step.js';
@@ -184,10 +183,12 @@ const KEYS = ['n', 'f', 'rounds', 'failures', 'values', 'problem'] as const;
 
 export const NO_GAPS = 'gaps are not allowed here, so write out every link of this step';
 
+/** @param noProof why the required model has no proof, if that is known */
 export function explainRequirement(
   fault: RequirementFault,
   requirements: ChainRequirements,
   first = 0,
+  noProof?: string,
 ): Explanation {
   if (fault.explanation) return fault.explanation;
   switch (fault.code) {
@@ -200,14 +201,11 @@ export function explainRequirement(
       const required = { ...fault.found, ...requirements.model };
       const invalid = modelFault(required);
       const reason = invalid && explainModelFault(invalid, required).message;
-      const { claim, from, to, origins } = requirements;
-      const asksForLess = claim === 'similar' || (from && to);
-      const noProof = invalid || asksForLess ? undefined : whyNoProof(required);
       return {
         message: `this chain is for ${found}, but ${wanted} is required`,
         hint: reason
           ? `require a valid model (${reason})`
-          : modelHint(key, { found: found!, wanted: wanted! }, origins, noProof),
+          : modelHint(key, { found: found!, wanted: wanted! }, requirements.origins, noProof),
       };
     }
     case 'claim.start':

@@ -109,7 +109,7 @@ test('a model line is proposed only if a proof exists for it', async () => {
   expect((await firstError('check - -n 4 -f 2', chain(4))).hint).toContain('write rounds=2');
 
   const { hint } = await firstError('check - -n 3 -f 2', chain(3));
-  expect(hint).toMatch(/add --rounds 1 .*No chain can prove the bound/);
+  expect(hint).toMatch(/add --rounds 1 .*no chain can prove the bound/);
   expect(hint).not.toContain('write rounds=2');
 });
 
