@@ -42,6 +42,12 @@ describe('a true ≈', () => {
   });
 });
 
+test('a typo is still found if it turns an ellipsis into a true gap', async () => {
+  const line = 'α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ α_{n-1}^i ~ … ~ β_0^i = α^{i+1}';
+  const { hint } = await firstError('check - --claim bound', text('n=4 f=1', line));
+  expect(hint).toMatch(/did you mean β_\{n-1\}\^i instead of α_\{n-1\}\^i/i);
+});
+
 describe('a line that must be changed', () => {
   const reversed = PROOFS.plain.map((line) =>
     line.replace(/\b[01]{3}\b/, (inputs) => [...inputs].reverse().join('')),
