@@ -48,6 +48,13 @@ test('a typo is still found if it turns an ellipsis into a true gap', async () =
   expect(hint).toMatch(/did you mean β_\{n-1\}\^i instead of α_\{n-1\}\^i/i);
 });
 
+test('a typo is still found in the statement that should fill a true ≈', async () => {
+  const lines = ['n=4 f=1', 'α_{j+1}^i ~ α_{j+1}^i', 'β_{j+1}^i ~ β_j^i'];
+  const outline = 'α^i ≈ α_{n-1}^i ~ β_{n-1}^i ≈ α^{i+1}';
+  const { hint } = await firstError('check - --claim bound', text(...lines, outline));
+  expect(hint).toMatch(/did you mean α_\{?j\}?\^i .* on line 3/i);
+});
+
 describe('a line that must be changed', () => {
   const reversed = PROOFS.plain.map((line) =>
     line.replace(/\b[01]{3}\b/, (inputs) => [...inputs].reverse().join('')),
