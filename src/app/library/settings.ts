@@ -1,4 +1,5 @@
 import type { AgreementProblem, Failures } from '../../kernel/model/model.js';
+import type { ProblemSetting } from '../../model/problem/question.js';
 
 /**
  * The options that all six functions share. A `Model` is a valid value. A likely misspelling, such
@@ -19,13 +20,7 @@ export interface ModelSettings {
   /** The number of the first process in the arguments. Results always count from 0. */
   readonly first?: 0 | 1 | undefined;
   /** The default is the textbook's consensus. */
-  readonly problem?:
-    | 'consensus'
-    | 'uniform-consensus'
-    | 'commit'
-    | 'broadcast'
-    | AgreementProblem
-    | undefined;
+  readonly problem?: ProblemSetting | undefined;
   readonly validity?: AgreementProblem['validity'] | undefined;
   /** Whether faulty processes must agree too. */
   readonly uniform?: boolean | undefined;

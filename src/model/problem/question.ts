@@ -23,6 +23,12 @@ export const PROBLEM_NAMES = (Object.keys(NAMED_PROBLEMS) as ProblemName[]).filt
   (name) => name !== 'trb',
 );
 
+/**
+ * A problem as the library takes it: by its name, or as the `problem` of a model.
+ * @inline
+ */
+export type ProblemSetting = (typeof PROBLEM_NAMES)[number] | AgreementProblem;
+
 /** The options, or the fields of a file, that a question is made from. */
 export interface QuestionFields extends ProblemChoice {
   readonly problem?: ProblemName | undefined;

@@ -1,4 +1,4 @@
-import type { AgreementProblem } from '../../../../kernel/model/model.js';
+import type { ProblemSetting } from '../../../../model/problem/question.js';
 import type { RunSetting } from '../../algorithm/setting.js';
 
 /**
@@ -35,15 +35,7 @@ export interface Request extends RunSetting {
    * The problem, as `generate` takes it. Default: consensus. Any other value is ignored with a
    * warning, because programs pass their own settings along.
    */
-  readonly problem?:
-    | 'consensus'
-    | 'uniform-consensus'
-    | 'commit'
-    | 'broadcast'
-    | AgreementProblem
-    | NonNullable<unknown>
-    | null
-    | undefined;
+  readonly problem?: ProblemSetting | NonNullable<unknown> | null | undefined;
   /**
    * Default: follow the proof. If it does not apply, or if `properties` are given, search all
    * executions, up to an amount of work that takes about 20 s.
