@@ -4,7 +4,7 @@ import type { SheetOptions } from '../layout/lay-out-picture.js';
 import { type ChainTable, sentenceOf, type TableRow } from './table.js';
 import type { TableGrid } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
-import { paragraph } from './table-prose.js';
+import { framedParagraph, paragraph } from './table-prose.js';
 import type { TableLine } from './wrap-rows.js';
 
 /* The paragraphs around the rows of a question. */
@@ -83,5 +83,8 @@ export function keyOpening({ otherAnswers }: ChainTable, grid: TableGrid): reado
 
 /** Lays out the notes that only a key has. They come last, where they cannot move the rows. */
 export function keyClosing({ question }: ChainTable, grid: TableGrid): readonly Block[] {
-  return paragraph(question?.keyNotes.map(sentenceOf).join(' '), grid);
+  return [
+    ...framedParagraph(question?.longAnswers.map(sentenceOf).join(' '), grid, 'answer'),
+    ...paragraph(question?.keyNotes.map(sentenceOf).join(' '), grid),
+  ];
 }

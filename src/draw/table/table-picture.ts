@@ -1,6 +1,6 @@
 import type { Row } from '../model/diagram.js';
 import type { Picture, PictureCell } from '../model/picture.js';
-import { type ChainTable, openingOf, type Table, type TableCell } from './table.js';
+import { allNotesOf, type ChainTable, openingOf, type Table, type TableCell } from './table.js';
 
 /**
  * A table's cells as a plain sequence of diagrams. It serves Mermaid, and executions that are so
@@ -15,7 +15,7 @@ export function tablePicture(table: Table & Pick<ChainTable, 'question'>): Pictu
     description,
     cells: rows.flatMap(({ cells }) => cells.map((cell, i) => withViews(cell, cells[i + 1]))),
     caption: words.filter(Boolean).join(' ') || undefined,
-    notes: [...table.notes, ...(table.question?.keyNotes ?? [])],
+    notes: allNotesOf(table),
     isChain: true,
   };
 }

@@ -20,6 +20,7 @@ export const BOLD_STRETCH = 1.15;
 
 const LOOKS = {
   heading: { role: 'name', emphasis: 'lit', stretch: BOLD_STRETCH },
+  answer: { role: 'answer', emphasis: 'plain', stretch: BOLD_STRETCH },
   label: { role: 'name', emphasis: 'plain', stretch: 1 },
   sentence: { role: 'caption', emphasis: 'plain', stretch: 1 },
   note: { role: 'note', emphasis: 'plain', stretch: 1 },
@@ -58,12 +59,22 @@ export function listItem(words: string, grid: TableGrid): readonly Block[] {
   }));
 }
 
-/** A contradiction in its frame. */
-export function framedParagraph(words: string | undefined, grid: TableGrid): readonly Block[] {
+const FRAMES = {
+  contradiction: { look: 'label', role: 'change' },
+  answer: { look: 'answer', role: 'answer' },
+} as const;
+
+/** Lays out a contradiction in its frame, or a key's answers in a shaded one. */
+export function framedParagraph(
+  words: string | undefined,
+  grid: TableGrid,
+  kind: keyof typeof FRAMES = 'contradiction',
+): readonly Block[] {
+  const { look, role } = FRAMES[kind];
   const inset = 3 * grid.zoom;
-  return paragraph(words, { ...grid, width: grid.width - 2 * inset }, 'label').map((it) => {
+  return paragraph(words, { ...grid, width: grid.width - 2 * inset }, look).map((it) => {
     const { width, height, items } = padded(it, inset);
-    const frame = box({ x: width / 2, y: height / 2 }, width, height, 3, 'change');
+    const frame = box({ x: width / 2, y: height / 2 }, width, height, 3, role);
     return { width, height, items: [frame, ...items] };
   });
 }

@@ -39,13 +39,20 @@ export interface ChainTable extends Table {
   /** On a worksheet, this many cells fill a line, and blanks have room for handwriting. */
   readonly penCells?: number | undefined;
   /** Set for a question that is answered with a pen, or its key. It has a layout of its own. */
-  readonly question?: { readonly keyNotes: readonly string[] } | undefined;
+  readonly question?: KeyAdditions | undefined;
   /** The same chain for slides, with a row for each link. */
   readonly scenes?: (() => ChainTable) | undefined;
   /** In a table for slides, the rows that show the whole chain before the last row. */
   readonly recap?: readonly TableRow[] | undefined;
   /** Replaces the table in the two text formats. */
   readonly inText?: (() => ChainTable | Picture) | undefined;
+}
+
+/** What a key adds below its rows. In the question itself, both lists are empty. */
+interface KeyAdditions {
+  /** The lists of witnesses that do not fit a box, which refers to them by number. */
+  readonly longAnswers: readonly string[];
+  readonly keyNotes: readonly string[];
 }
 
 /** Selected steps of a proof, with a heading and an explanation for each row. */
@@ -139,9 +146,13 @@ export function openingOf(table: TableProse): readonly string[] {
 }
 
 /** The notes that follow a chain's legend. */
-export function footnoteOf({ kind, notes, question }: TableProse): string {
-  const all = [...notes, ...(question?.keyNotes ?? [])];
-  return kind === 'chain-table' ? all.map(sentenceOf).join(' ') : '';
+export function footnoteOf(table: TableProse): string {
+  return table.kind === 'chain-table' ? allNotesOf(table).map(sentenceOf).join(' ') : '';
+}
+
+/** Returns a table's notes, followed by what its key adds. */
+export function allNotesOf({ notes, question }: TableProse): readonly string[] {
+  return question ? [...notes, ...question.longAnswers, ...question.keyNotes] : notes;
 }
 
 export function sentenceOf(note: string): string {

@@ -228,7 +228,7 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
       const link = similarity(model, steps[i]!.execution, steps[i + 1]!.execution);
       const witnesses = link.kind === 'invalid' ? [] : link.standings.filter((it) => it.witness);
       const names = witnesses.map(({ process }) => `p${process}`).join(', ') || 'none';
-      const reference = solution.question?.keyNotes.find(
+      const reference = solution.question?.longAnswers.find(
         (note) => note.replace(/^\(\d+\) /, '') === names,
       );
       expect(relation).toEqual({ kind: 'asked', answer: reference?.split(' ')[0] ?? names });

@@ -46,7 +46,6 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const solutionRules = shown.notes.filter((note) => !question.notes.includes(note));
   const keyNotes = [
     ...solutionRules.map((rule) => `in this solution, ${rule}`),
-    ...boxes.notes,
     ...alternatives(excerpt, steps, options),
   ];
   const table: ChainTable = {
@@ -56,7 +55,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
     notes: question.notes,
     rowsWithin: rowsWithin && ((capacity) => completed(rowsWithin(capacity))),
     hasLargeCells: isForDrawing || shown.hasLargeCells,
-    question: { keyNotes },
+    question: { longAnswers: boxes.longAnswers, keyNotes },
   };
   return { ...table, description: describeTable(table) };
 }

@@ -13,7 +13,7 @@ export interface WitnessBoxes {
   /** Adds the boxes to the rows of a chain. Each row starts with the last cell of the one above. */
   readonly addTo: (rows: readonly TableRow[]) => readonly TableRow[];
   /** The lists of witnesses that do not fit a box, which refers to them by number. */
-  readonly notes: readonly string[];
+  readonly longAnswers: readonly string[];
 }
 
 /** Prepares the boxes of an excerpt. Those of a key name every witness of their link. */
@@ -35,7 +35,7 @@ export function* witnessBoxes(excerpt: Excerpt, options: TableOptions): Work<Wit
 
   return {
     addTo: (rows) => withBoxes(rows, answers),
-    notes: [...references].map(([witnesses, reference]) => `${reference} ${witnesses}`),
+    longAnswers: [...references].map(([witnesses, reference]) => `${reference} ${witnesses}`),
   };
 }
 

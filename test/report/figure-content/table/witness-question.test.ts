@@ -102,7 +102,7 @@ law([strips, widths], { numRuns: draws(200) })(
         (it) => it.at.x === at.x && Math.abs(it.at.y - at.y) < height / 2,
       );
       const text = inside.map((it) => it.text).join(' ');
-      const note = key.question?.keyNotes.find((it) => it.startsWith(`${text} `));
+      const note = key.question?.longAnswers.find((it) => it.startsWith(`${text} `));
       return note?.slice(text.length + 1) ?? text;
     });
     const witnesses = steps.slice(1).map(({ execution }, i) => {
@@ -164,6 +164,20 @@ test('prose has 10 points, and the task and the answers are bold', async () => {
   expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{Suppose/);
   expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{\\textbf\{In each box/);
   expect(stdout).toContain('{{\\boldmath\\textbf{$p_{1}$}}}');
+});
+
+test('a list of witnesses that does not fit its box is bold and shaded too', () => {
+  const strip = excerpt(textbook({ n: 7, f: 1 }), 0n, 4n);
+  const items = itemsOf(tableOf(strip, { blankWitnesses: true, solution: true }), 295);
+  const lines = items.filter((item) => item.kind === 'text' && /p\d, p\d/.test(item.text));
+  const shade = items.filter((item) => item.kind === 'box').at(-1)!;
+
+  expect(lines.length).toBeGreaterThan(1);
+  expect(shade.role).toBe('answer');
+  for (const { role, at } of lines) {
+    expect(role).toBe('answer');
+    expect(Math.abs(at.y - shade.at.y)).toBeLessThan(shade.height / 2);
+  }
 });
 
 test("a caption takes the place of a question's task", async () => {
