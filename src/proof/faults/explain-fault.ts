@@ -150,7 +150,6 @@ function nameOfLink(
 }
 
 /** Returns the out-of-range process number that caused the fault, if there is one. */
-/** The process that a fault is about, if that process does not exist. */
 export function unknownProcess(fault: ChainFault): number | undefined {
   if (fault.kind === 'demand') return undefined;
   const cause = fault.kind === 'rejected' ? fault.rejected.fault : fault.cause?.fault;
