@@ -350,7 +350,8 @@ thoroughTest('a long search shows its progress, and can be stopped', async () =>
 
 test('Stop ends a loop that is running, and labels the result of the earlier code', async () => {
   const line = 'refute ./mine.js -n 3 -f 1 --timeout 600';
-  const visit = await follow({ ...mine(MINE), line });
+  // Chromium sometimes keeps an idle worker of an interrupted job, so a shared page may have more.
+  const visit = await open({ ...mine(MINE), line });
   const { page } = visit;
   await page.locator('.cm-content').focus();
   await visit.press('Control+A');
