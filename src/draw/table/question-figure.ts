@@ -86,7 +86,7 @@ export function questionBlock(
 
   const { parts, gap, grid } = layout;
   const body = stack(asRows(parts), gap, 'left');
-  const blocks = [...keyOpening(table, grid), body, ...keyClosing(table, grid)];
+  const blocks = [...keyOpening(table, grid), ...asRows([body, ...keyClosing(table, grid)])];
   return { block: padded(stack(blocks, 5 * zoom, 'left'), margin), zoom: grid.zoom };
 }
 

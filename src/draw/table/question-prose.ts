@@ -81,10 +81,16 @@ export function keyOpening({ otherAnswers }: ChainTable, grid: TableGrid): reado
   return [row([{ ...heading, height }, ...words], gap)];
 }
 
+/** Maximum number of lists of witnesses in one shaded frame, within which no page can end. */
+const ANSWERS_PER_FRAME = 10;
+
 /** Lays out the notes that only a key has. They come last, where they cannot move the rows. */
 export function keyClosing({ question }: ChainTable, grid: TableGrid): readonly Block[] {
-  return [
-    ...framedParagraph(question?.longAnswers.map(sentenceOf).join(' '), grid, 'answer'),
-    ...paragraph(question?.keyNotes.map(sentenceOf).join(' '), grid),
-  ];
+  const { longAnswers = [], keyNotes = [] } = question ?? {};
+  const frames: Block[] = [];
+  for (let start = 0; start < longAnswers.length; start += ANSWERS_PER_FRAME) {
+    const answers = longAnswers.slice(start, start + ANSWERS_PER_FRAME);
+    frames.push(...framedParagraph(answers.map(sentenceOf).join(' '), grid, 'answer'));
+  }
+  return [...frames, ...paragraph(keyNotes.map(sentenceOf).join(' '), grid)];
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { rowsOf } from '../../../../src/draw/layout/pages.js';
 import type { ChainTable } from '../../../../src/draw/table/table.js';
 import { layOutChain } from '../../../../src/draw/table/table-figure.js';
 import { similarity } from '../../../../src/kernel/chain/similarity.js';
@@ -178,6 +179,20 @@ test('a list of witnesses that does not fit its box is bold and shaded too', () 
     expect(role).toBe('answer');
     expect(Math.abs(at.y - shade.at.y)).toBeLessThan(shade.height / 2);
   }
+});
+
+test("a page can end between a large key's lists, and TeX can place each part", () => {
+  const articleHeight = 733;
+  const maxTexDimension = 16_383;
+  const strip = excerpt(textbook({ n: 30, f: 1 }), 0n, 30n);
+  const key = tableOf(strip, { blankWitnesses: true, solution: true });
+  const rows = rowsOf(layOutChain(key, { width: 460, legend: false }));
+
+  const offsets = rows.flatMap(({ items }) =>
+    items.flatMap((item) => (item.kind === 'group' ? Math.abs(item.at.y) : [])),
+  );
+  expect(Math.max(...offsets)).toBeLessThan(maxTexDimension);
+  expect(rows.at(-1)!.height).toBeLessThan(articleHeight);
 });
 
 test("a caption takes the place of a question's task", async () => {
