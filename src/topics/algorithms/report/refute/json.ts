@@ -1,10 +1,9 @@
 import type { AlgorithmModel } from '../../../../model/failures/adversary.js';
 import { formatExecution } from '../../../../model/notation/notation.js';
-import { exactNumber } from '../../../../support/text/json.js';
 import { DEFAULT_NAMES } from '../../../../support/text/names.js';
 import { diagnose } from '../../algorithm/diagnose.js';
 import type { Outcome } from '../../algorithm/outcome.js';
-import { type Counterexample, nameOfProperty, type Violation } from '../../algorithm/property.js';
+import { type Counterexample, nameOfProperty } from '../../algorithm/property.js';
 import { type RunSetting, settingOf } from '../../algorithm/setting.js';
 import { explainRefutation, explainViolation } from '../../analyses/explanation.js';
 import type { Judgement, NotFound, Refuted } from '../../analyses/plan/refutation.js';
@@ -13,7 +12,7 @@ import type { MalformedAttack, Trials } from '../../analyses/stages/follow-up-re
 import type { ProvenOverview } from '../../analyses/stages/overview.js';
 import type { HexagonRun } from '../../engine/adversary/byzantine/hexagon.js';
 import type { TracedMessage, TracedRound } from '../../engine/runtime/simulator/trace.js';
-import type { SearchExtent, SearchStop } from '../../engine/search/extent.js';
+import type { SearchStop } from '../../engine/search/extent.js';
 import type { ForgeryScope } from '../../engine/search/forgeries/scope.js';
 import { assumptionsData } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
@@ -63,7 +62,6 @@ export function judgementData(
     executions,
     sometimes,
     forgeries: judgement.forgeries && forgeriesData(judgement.forgeries),
-    ...legacySearchFields(judgement),
   };
   if (judgement.kind === 'not-found')
     return {
@@ -76,7 +74,6 @@ export function judgementData(
     faulty,
     round,
     bound: boundDescription(judgement) && earlyDecisionBound(faulty, model),
-    goal: earlyDecisionBound(faulty, model),
   }));
   return {
     ...searched,
@@ -174,16 +171,15 @@ function refutedData(refuted: Refuted, reproduceCommand: (refuted: Refuted) => s
       runs: String(runs),
       coverage: foundAfter(found),
       hexagon: found.method === 'proof' ? found.hexagon && hexagonData(found.hexagon) : undefined,
-      ...legacyFoundFields(found),
     },
     tipping: tipping && {
       ...tipping,
       before: outcomeData(tipping.before),
       after: outcomeData(tipping.after),
     },
-    counterexample: counterexampleData(counterexample),
+    counterexample: violatingOutcomeData(counterexample),
     shrunk: {
-      ...counterexampleData(shrunk.counterexample),
+      ...violatingOutcomeData(shrunk.counterexample),
       runs: String(shrunk.runs),
       minimal: shrunk.minimal,
     },
@@ -260,57 +256,22 @@ function stopData({ round, statesByRound, factor, asymmetry }: SearchStop): obje
   return { round, statesByRound: statesByRound.map(String), factor, asymmetry };
 }
 
+/** A counterexample for a result that has no explanation of its own. */
 export function counterexampleData(counterexample: Counterexample): object {
-  const explanation = explainViolation(counterexample);
-  return { ...outcomeData(counterexample), violation: violationData(counterexample), explanation };
+  return { ...violatingOutcomeData(counterexample), explanation: explainViolation(counterexample) };
+}
+
+function violatingOutcomeData(counterexample: Counterexample): object {
+  return { ...outcomeData(counterexample), violation: violationData(counterexample) };
 }
 
 function violationData(counterexample: Counterexample): object {
-  const { violation } = counterexample;
-  const explanation = explainViolation(counterexample);
-  return { ...violation, ...legacyViolationFields(violation), explanation };
+  return { ...counterexample.violation, explanation: explainViolation(counterexample) };
 }
 
 /** The decision is null for a process that does not decide. */
 export function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
-}
-
-/*
- * Legacy fields from the first release, kept for compatibility alongside their replacements.
- */
-
-/** What was tried, and for which properties. `executions` is the model's total. */
-function legacySearchFields(judgement: Exclude<Judgement, Refuted>): object {
-  const { problem, executions } = judgement;
-  const { properties } = problem;
-  if (judgement.kind === 'not-found')
-    return { properties, ...triedIn(judgement.looked), total: executions };
-  return { properties, tried: exactNumber(executions ?? searched(judgement.coverage)) };
-}
-
-function legacyFoundFields(found: Refuted['found']): object {
-  if (found.method === 'proof') return {};
-  if (found.method === 'random') return { tried: found.tried, seed: found.seed };
-  return { ...triedIn(found.coverage), total: found.executions };
-}
-
-/** Two of the processes that decide differently. */
-function legacyViolationFields(violation: Violation): object {
-  if (!('processes' in violation)) return {};
-  const [first, second] = violation.processes;
-  return { first, second };
-}
-
-function triedIn(looked: NotFound['looked']): object {
-  return looked.kind === 'random'
-    ? { tried: looked.tried, seed: looked.seed }
-    : { tried: searched(looked) };
-}
-
-/** Merged executions count as one. */
-function searched(extent: SearchExtent): number {
-  return extent.kind === 'merged' ? extent.states : extent.executions;
 }
 
 /** JSON has the finished texts, and not their phrases. */

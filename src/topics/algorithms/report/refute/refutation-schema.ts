@@ -23,15 +23,6 @@ import { forgeries, malformed } from './forgery-schema.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { trace } from './trace-schema.js';
 
-/** Marks legacy fields from the first release. */
-const deprecated = true;
-const legacyFoundFields = {
-  tried: { anyOf: [number, text], deprecated },
-  total: { ...counted, deprecated },
-  seed: { ...number, deprecated },
-};
-const legacySearchFields = { properties: { ...texts, deprecated }, ...legacyFoundFields };
-
 const options: ForEachOption<object> = {
   n: number,
   f: number,
@@ -120,12 +111,12 @@ const refuted = {
       method: { enum: ['proof', 'exhaustive', 'random'] },
       runs: { ...counted, description: 'Number of executions run individually.' },
     },
-    { coverage, hexagon, ...legacyFoundFields },
+    { coverage, hexagon },
   ),
-  counterexample: object({ ...outcome, violation }, { explanation: { ...text, deprecated } }),
+  counterexample: object({ ...outcome, violation }),
   shrunk: object(
     { ...outcome, violation, runs: counted, minimal: { type: 'boolean' } },
-    { explanation: { ...text, deprecated } },
+    {},
     { description: 'The shrunk counterexample. It is minimal if nothing more can be removed.' },
   ),
   again: { ...text, description: 'The command that reproduces the shrunk counterexample.' },
@@ -150,7 +141,7 @@ const lastDecisions = {
     'For an early-deciding algorithm, the round by which every correct process has ' +
     'decided, for each number of faulty processes.',
   items: object(
-    { faulty: number, round: number, goal: { ...number, deprecated } },
+    { faulty: number, round: number },
     { bound: { ...number, description: 'The textbook bound on deciding, if one applies.' } },
   ),
 };
@@ -232,7 +223,6 @@ export const refutationSchema = {
           ...texts,
           description: 'The limits of the model.',
         },
-        ...legacySearchFields,
       },
     ),
     object(
@@ -245,7 +235,6 @@ export const refutationSchema = {
         executions,
         sometimes,
         coins: { type: 'array', items: coin },
-        ...legacySearchFields,
       },
     ),
     invalid(REFUTATION),
