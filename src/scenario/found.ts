@@ -12,8 +12,6 @@ export interface ScenarioSearch {
   readonly unchecked: readonly Notice[];
   /** The documents, backups, empty folders and the like that may hide a proof. They never fail. */
   readonly skipped: readonly SkippedFile[];
-  /** The comments that have no effect, but that earlier releases accepted. They never fail. */
-  readonly notes: readonly Notice[];
   readonly warnings: readonly Warning[];
 }
 

@@ -10,8 +10,6 @@ export interface ScenarioPermissions {
   readonly isTrusted: boolean;
   /** If set, the commands run there, among the user's files, so what they write is discarded. */
   readonly directory?: string | undefined;
-  /** Whether the commands read every ellipsis as a gap, as they did before version 1.6. */
-  readonly ellipsesAreGaps?: boolean;
 }
 
 /** The environment variable that tells a command its rights. No scenario can change it. */
@@ -20,14 +18,11 @@ const PERMISSIONS_VARIABLE = 'SAMEVIEW_SCENARIO';
 /** The variable that is set if a command's output files are discarded. */
 export const DISCARD_VARIABLE = 'SAMEVIEW_SCENARIO_DISCARD';
 
-export const ELLIPSES_VARIABLE = 'SAMEVIEW_SCENARIO_ELLIPSES';
-
 type Environment = Readonly<Record<string, string | undefined>>;
 
 export function environmentOf(permissions: ScenarioPermissions): Environment {
-  const { folder, isTrusted, directory, ellipsesAreGaps } = permissions;
+  const { folder, isTrusted, directory } = permissions;
   return {
-    [ELLIPSES_VARIABLE]: ellipsesAreGaps ? 'gaps' : undefined,
     [PERMISSIONS_VARIABLE]: `${isTrusted ? 'trusted' : 'stranger'}:${resolve(folder)}`,
     [DISCARD_VARIABLE]: directory === undefined ? undefined : 'true',
   };

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import { commandsOf } from './command-line.js';
 import { differences, type ResultDifference } from './differences.js';
-import { mayExpectOldSketch } from './earlier-releases.js';
 import { verdictsIn } from './expectation.js';
 import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
 import { type PipelineResult, PipelineStopped } from './pipeline.js';
@@ -17,8 +16,6 @@ export interface ScenarioOutcome {
   readonly differences: readonly ResultDifference[];
   /** Missing if the commands did not finish. */
   readonly result?: PipelineResult;
-  /** True if the result is only the expected one when every ellipsis is read as a gap. */
-  readonly needsOldEllipses?: boolean;
   readonly seconds: number;
 }
 
@@ -62,14 +59,7 @@ async function runAndCompare(
     const message = 'nothing was checked, because the options make "check" end without a verdict';
     return { differences: [{ kind: 'other', message }], result };
   }
-
-  if (changes.length > 0 && result.exit === 0 && mayExpectOldSketch(scenario)) {
-    const oldResult = await run(scenario, { ...permissions, ellipsesAreGaps: true }, supervision);
-    if (differences(oldResult, scenario.expect).length === 0) {
-      return { differences: [], result, needsOldEllipses: true };
-    }
-  }
-  return { differences: changes, result, needsOldEllipses: false };
+  return { differences: changes, result };
 }
 
 /** A proof with a range of sizes expects only the exit code 0, which `--help` gives too. */

@@ -15,15 +15,19 @@ const SCENARIOS = [...new Set(RELEASES.flatMap((it) => linesOf(`recordings/${it}
 
 const root = sharedFolder();
 
-function replay(name: string, scenarios: readonly string[]) {
+/** Writes the scenarios into a folder of their own, and returns a function that replays them. */
+function replayer(name: string, scenarios: readonly string[]) {
   const cwd = join(root, name);
   cpSync(`${ROOT}test/compat/recordings/inputs`, cwd, { recursive: true });
   for (const [i, scenario] of scenarios.entries()) {
     mkdirSync(join(cwd, `checks/${i}`), { recursive: true });
     writeFileSync(join(cwd, `checks/${i}/scenario.json`), scenario);
   }
-  const words = [PROGRAM, 'scenarios', 'checks', '--trust'];
-  return spawnSync(process.execPath, words, { cwd, encoding: 'utf8' }).stdout;
+  return (...words: string[]) =>
+    spawnSync(process.execPath, [PROGRAM, 'scenarios', '--trust', ...words], {
+      cwd,
+      encoding: 'utf8',
+    });
 }
 
 test('every command that a scenario may run has been recorded', async () => {
@@ -38,15 +42,23 @@ test('every version that has recordings is listed as a release', () => {
   expect(files.sort()).toEqual(RELEASES.map((it) => `${it}.ndjson`).sort());
 });
 
-test('the scenarios that each release since 1.4.0 recorded still pass', () => {
-  const report = replay('all', SCENARIOS).replace(/^ok .*\n/gm, '');
-  expect(report).toBe(`all as expected: ${SCENARIOS.length} scenarios, with 3 warnings\n`);
-});
+/** In 1.4 and 1.5, every ellipsis was a gap. In 1.4, each false instance had a diagnostic. */
+const CHANGED = [
+  'check ellipsis.chain',
+  'check false-steps.chain --all',
+  'check ellipsis.chain',
+  'check false-steps.chain class/bob/proof.chain --all',
+  'draw ellipsis.chain --levels',
+];
 
-test('a recording of --all from 1.4.0 fails if one of its lines no longer has an error', () => {
-  const scenario = JSON.parse(SCENARIOS.find((it) => it.includes('false-steps.chain --all'))!);
-  scenario.expect.result.diagnostics.push({ code: 'link.no-witness', at: { line: 5 } });
-  expect(replay('changed', [JSON.stringify(scenario)])).toContain(
-    'item 3 of "diagnostics" is missing',
-  );
+test('the scenarios of each release since 1.4.0 pass, or do so after one update', () => {
+  const replay = replayer('all', SCENARIOS);
+  const { stdout } = replay('checks');
+  const changed = [...stdout.matchAll(/^FAIL +(checks\/(\d+))/gm)];
+  expect(changed.map((match) => JSON.parse(SCENARIOS[Number(match[2])]!).run)).toEqual(CHANGED);
+  expect(stdout.match(/^ok /gm)).toHaveLength(SCENARIOS.length - CHANGED.length);
+
+  const folders = changed.map((match) => match[1]!);
+  expect(replay(...folders, '--update').status).toBe(0);
+  expect(replay(...folders, '--strict').status).toBe(0);
 });

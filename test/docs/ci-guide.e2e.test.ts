@@ -62,7 +62,7 @@ describe('the command for scenarios', () => {
     expect(run(recipe).status).toBe(0);
   });
 
-  test('fails on a mistake in a comment that would be forgiven', () => {
+  test('fails on an unknown verdict in a comment', () => {
     write('checks/new.chain', `# expect: pass\n${PROOF}`);
     expect(run(recipe)).toMatchObject({
       status: 1,

@@ -62,7 +62,6 @@ const WITHOUT_EXAMPLE: readonly string[] = [
   'story.too-large',
   'replication.not-live',
   'shard.index',
-  'shard.version',
   'shard.links',
   'merge.range',
   'merge.ends',

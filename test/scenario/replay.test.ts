@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  DISCARD_VARIABLE,
-  ELLIPSES_VARIABLE,
-  permissionsIn,
-} from '../../src/scenario/permissions.js';
+import { DISCARD_VARIABLE, permissionsIn } from '../../src/scenario/permissions.js';
 import {
   type Pipeline,
   type PipelineResult,
@@ -28,23 +24,15 @@ function replayWith(
 }
 
 test.each([
-  [SKETCH, SKETCH, SKETCH, 'passes'],
-  [SKETCH, PROOF, SKETCH, 'passes under the old rule'],
-  [SKETCH, PROOF, PROOF, 'fails'],
-  [SKETCH, REJECTED, SKETCH, 'fails'],
-  [PROOF, UNFINISHED, PROOF, 'fails'],
-])(
-  'a recording of %j that gives %j, and %j if ellipses are gaps, %s',
-  async (result, now, withGaps, fate) => {
-    const run = ({ environment }: Pipeline) => {
-      const facts = environment[ELLIPSES_VARIABLE] ? withGaps : now;
-      return resultOf({ facts, exit: facts === REJECTED ? 1 : 0 });
-    };
-    const outcome = await replayWith(run, { expect: { exit: 0, result } });
-    expect(outcome.differences.length > 0).toBe(fate === 'fails');
-    expect(outcome.needsOldEllipses).toBe(fate === 'passes under the old rule');
-  },
-);
+  [SKETCH, SKETCH, true],
+  [SKETCH, PROOF, false],
+  [SKETCH, REJECTED, false],
+  [PROOF, UNFINISHED, false],
+])('a recording of %j that now gives %j passes: %s', async (result, facts, passes) => {
+  const run = () => resultOf({ facts, exit: facts === REJECTED ? 1 : 0 });
+  const outcome = await replayWith(run, { expect: { exit: 0, result } });
+  expect(outcome.differences.length === 0).toBe(passes);
+});
 
 test('a scenario that is stopped or interrupted does not pass', async () => {
   const stopped = await replayWith(() => {

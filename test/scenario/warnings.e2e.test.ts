@@ -96,7 +96,6 @@ test.each([
     ['claim.unproven'],
   ],
   ['generate -n 3 -f 1 | check -n 3 -f 1', {}, ['scenario.pipeline']],
-  ['check ../whole.chain', { result: { verdict: 'sketch' } }, ['scenario.old-ellipses']],
 ])('"%s" with the expectation %j passes with the warnings %j', async (run, expected, codes) => {
   scenario('one', run, expected);
   const { exit, stdout } = await replay('one', '--json');

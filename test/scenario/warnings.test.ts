@@ -79,12 +79,6 @@ test.each([
   ).toEqual(isLost ? ['scenario.lost-proof'] : []);
 });
 
-test('the warning about old ellipses ends with an update', () => {
-  const outcome = { result: resultOf({}), needsOldEllipses: true };
-  expect(codesOf('check a', {}, outcome)).toEqual(['scenario.old-ellipses']);
-  expect(codesOf('check a', {}, { ...outcome, update: { exit: 0 } })).toEqual([]);
-});
-
 test('the field that a hint suggests accepts its warning', () => {
   const outcome = {
     result: resultOf({ warnings: [warning('trace.silent-log')] }),

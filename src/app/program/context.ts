@@ -40,7 +40,6 @@ export function contextOf(host: CommandHost, argv: readonly string[] = []): Prog
       ),
     reading(source) {
       const reading = new Reading(optionRules.isGiven('--strict'));
-      reading.ellipsesAreGaps = host.ellipsesAreGaps ?? false;
       readings.push({ source, reading });
       return reading;
     },

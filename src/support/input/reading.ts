@@ -33,7 +33,7 @@ export class Reading {
   /** Whether a missing header is worth a note. It is not in a command-line argument. */
   expectsHeader = true;
 
-  /** Whether an ellipsis is a gap even if it runs over a family, as it was before version 1.6. */
+  /** Whether an ellipsis is left as a gap, for a reader that has no use for its members. */
   ellipsesAreGaps = false;
 
   /** The input's line ending, which a fix uses for the lines that it adds. @internal */

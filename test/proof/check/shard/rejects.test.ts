@@ -160,7 +160,7 @@ test.each(rowsOf(TOGETHER))('merging fails with %s (%#)', async (code, [texts, s
 
 test('every shard.* and merge.* error code has a test case here or in the CLI tests', () => {
   const codes = [...ALONE.map(([, , code]) => code), ...Object.keys(TOGETHER)];
-  expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.version', 'shard.other']);
+  expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.other']);
 });
 
 test('by default, merged shards prove the bound only if they lead from 0…0 to 1…1', async () => {
