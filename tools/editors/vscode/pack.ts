@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { strToU8, zipSync } from 'fflate';
 import { escapeXml } from '../../../src/support/text/escape.js';
+import { BUNDLED_ALIASES } from '../../build/aliases.js';
 
 /*
  * Packs the extension as `sameview.vsix`, which VS Code installs. Such a file is a zip archive with
@@ -58,6 +59,7 @@ async function bundles() {
     format: 'cjs',
     target: 'node20',
     external: ['vscode'],
+    alias: BUNDLED_ALIASES,
     outdir: FOLDER,
     write: false,
     logLevel: 'warning',
