@@ -1,13 +1,15 @@
 import { bytesOf, GrowingBuffer, isSpace, readableText } from '../../../support/input/bytes.js';
 import { type Position, toInvalid } from '../../../support/input/diagnostic.js';
-import { MAX_LINE_BYTES, tooLong } from '../../../support/input/lines.js';
+import {
+  CLOSE_ARRAY,
+  CLOSE_OBJECT,
+  COLON,
+  COMMA,
+  JsonScanner,
+  OPEN_ARRAY,
+} from '../../../support/input/json/scanner.js';
+import { LINE_FEED, MAX_LINE_BYTES, tooLong } from '../../../support/input/lines.js';
 import type { ReadResult } from '../step.js';
-
-const [QUOTE, BACKSLASH, COMMA, COLON, NEWLINE] = [0x22, 0x5c, 0x2c, 0x3a, 0x0a];
-const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
-
-/** The length of "executions" with each letter escaped. */
-const MAX_KEY_LENGTH = 6 * 'executions'.length;
 
 /** Receives the parts of a document. Returning a result stops the splitter. */
 export interface DocumentParts {
@@ -53,15 +55,12 @@ export class DocumentSplitter {
    * `closed` after the object's last brace, and `rest` once the bytes after that are handed over.
    */
   #state: 'header' | 'elements' | 'closed' | 'rest' = 'header';
-  /** The nesting depth: 1 in the object itself, and 2 directly in the executions array. */
-  #depth = 0;
-  #inString = false;
-  #escaped = false;
+  /** Its depth is 1 in the object itself, and 2 directly in the executions array. */
+  readonly #scanner = new JsonScanner(2);
   #line = 1;
   #column = 1;
-  /** The start of the last string at depth 1. It becomes `#key` if a colon follows. */
-  #string = '';
-  #key = '';
+  /** The key whose value is being read. */
+  #key: unknown;
   #elementCount = 0;
   #inElement = false;
   #elementStart: Position = { line: 1, column: 1 };
@@ -84,16 +83,30 @@ export class DocumentSplitter {
   }
 
   #write(chunk: Uint8Array, start: number, end: number): ReadResult | undefined {
+    // The bytes before `from` are buffered or handed over, and those before `at` are scanned.
     let from = start;
-    for (let i = start; i < end; i++) {
+    for (let at = start; at < end; ) {
       if (this.#state === 'closed') {
         this.#state = 'rest';
-        return this.parts.rest(chunk.subarray(i), this.position);
+        return this.parts.rest(chunk.subarray(at), this.position);
       }
-      const cut = this.#read(chunk[i]!, chunk, from, i);
+      if (this.#state === 'elements' && !this.#inElement) {
+        at = this.#findElement(chunk, at, end);
+        from = at;
+      }
+
+      const token = this.#scanner.next(chunk, at, end);
+      this.#advance(chunk, at, token);
+      if (token === end) break;
+
+      const cut =
+        this.#state === 'elements'
+          ? this.#readElements(chunk, from, token)
+          : this.#readHeader(chunk, from, token);
       if (typeof cut === 'object') return cut;
-      if (cut !== undefined) from = cut;
-      this.#advance(chunk[i]!);
+      from = cut ?? from;
+      this.#column++;
+      at = token + 1;
     }
     return this.#keep(chunk.subarray(from, end));
   }
@@ -127,49 +140,26 @@ export class DocumentSplitter {
     return { line: this.#line, column: this.#column };
   }
 
+  /** Skips the white space before an element, and returns the offset after it. */
+  #findElement(chunk: Uint8Array, start: number, end: number): number {
+    let at = start;
+    while (at < end && isSpace(chunk[at]!)) at++;
+    this.#advance(chunk, start, at);
+    this.#inElement = at < end;
+    this.#elementStart = this.position;
+    return at;
+  }
+
   /**
-   * Consumes byte `i` of the chunk. The bytes starting at `from` are not buffered yet. Returns the
-   * new `from` when a part ends or whitespace is skipped, or a result if reading must stop.
+   * Consumes the token at offset `i`. The bytes starting at `from` are not buffered yet. Returns
+   * the new `from` when a part ends, or a result if reading must stop.
    */
-  #read(byte: number, chunk: Uint8Array, from: number, i: number): ReadResult | number | undefined {
-    if (this.#state === 'elements' && !this.#inElement) {
-      if (isSpace(byte)) return i + 1;
-      this.#inElement = true;
-      this.#elementStart = this.position;
-    }
-    if (this.#inString) this.#readString(byte);
-    else if (byte === QUOTE) {
-      this.#inString = true;
-      this.#string = '';
-    } else if (this.#state === 'elements') return this.#readElements(byte, chunk, from, i);
-    else return this.#readHeader(byte, chunk, from, i);
-    return undefined;
-  }
-
-  #readString(byte: number): void {
-    if (this.#escaped) this.#escaped = false;
-    else if (byte === BACKSLASH) this.#escaped = true;
-    else if (byte === QUOTE) this.#inString = false;
-    if (this.#inString && this.#depth === 1 && this.#string.length <= MAX_KEY_LENGTH)
-      this.#string += String.fromCharCode(byte);
-  }
-
-  #readHeader(
-    byte: number,
-    chunk: Uint8Array,
-    from: number,
-    i: number,
-  ): ReadResult | number | undefined {
-    if (byte === COLON && this.#depth === 1) this.#key = unescaped(this.#string);
-    else if (byte === OPEN_ARRAY || byte === OPEN_OBJECT) {
-      this.#depth++;
-      if (byte === OPEN_ARRAY && this.#depth === 2 && this.#key === 'executions')
-        return this.#begin(chunk.subarray(from, i + 1)) ?? i + 1;
-    } else if (byte === CLOSE_ARRAY || byte === CLOSE_OBJECT) {
-      this.#depth--;
-      if (this.#depth === 0) return this.#close(chunk.subarray(from, i + 1)) ?? i + 1;
-    }
-    return undefined;
+  #readHeader(chunk: Uint8Array, from: number, i: number): ReadResult | number | undefined {
+    const { depth } = this.#scanner;
+    if (chunk[i] === COLON && depth === 1) this.#key = this.#scanner.lastString;
+    if (chunk[i] === OPEN_ARRAY && depth === 2 && this.#key === 'executions')
+      return this.#begin(chunk.subarray(from, i + 1)) ?? i + 1;
+    return depth === 0 ? (this.#close(chunk.subarray(from, i + 1)) ?? i + 1) : undefined;
   }
 
   #begin(text: Uint8Array): ReadResult | undefined {
@@ -187,17 +177,13 @@ export class DocumentSplitter {
     return this.parts.close(this.#headerText());
   }
 
-  #readElements(
-    byte: number,
-    chunk: Uint8Array,
-    from: number,
-    i: number,
-  ): ReadResult | number | undefined {
-    if (byte === OPEN_ARRAY || byte === OPEN_OBJECT) this.#depth++;
-    else if (this.#depth > 2 && (byte === CLOSE_ARRAY || byte === CLOSE_OBJECT)) this.#depth--;
-    else if (this.#depth === 2 && (byte === COMMA || byte === CLOSE_ARRAY))
-      return this.#endElement(byte, chunk.subarray(from, i), i);
-    return undefined;
+  /** Like `#readHeader`, for a token directly in the executions array. */
+  #readElements(chunk: Uint8Array, from: number, i: number): ReadResult | number | undefined {
+    const byte = chunk[i];
+    // A stray brace belongs to its element, whose parser reports it.
+    if (byte === CLOSE_OBJECT) this.#scanner.depth++;
+    const endsElement = byte === COMMA || byte === CLOSE_ARRAY;
+    return endsElement ? this.#endElement(byte, chunk.subarray(from, i), i) : undefined;
   }
 
   /** Ends an element at a comma or closing bracket. The bracket belongs to the header. */
@@ -210,19 +196,21 @@ export class DocumentSplitter {
     this.#elementCount++;
     this.#inElement = false;
     if (byte === COMMA) return i + 1;
-    this.#depth--;
-    this.#key = '';
+    this.#key = undefined;
     this.#state = 'header';
     this.#gaps.push({ header: endOf(this.#header.bytes), file: this.position });
     return i;
   }
 
   /** Columns count UTF-16 code units, as elsewhere. A four-byte UTF-8 sequence counts as two. */
-  #advance(byte: number): void {
-    if (byte === NEWLINE) {
-      this.#line++;
-      this.#column = 1;
-    } else if ((byte & 0xc0) !== 0x80) this.#column += byte >= 0xf0 ? 2 : 1;
+  #advance(chunk: Uint8Array, start: number, end: number): void {
+    for (let i = start; i < end; i++) {
+      const byte = chunk[i]!;
+      if (byte === LINE_FEED) {
+        this.#line++;
+        this.#column = 1;
+      } else if ((byte & 0xc0) !== 0x80) this.#column += byte >= 0xf0 ? 2 : 1;
+    }
   }
 
   #headerText(): HeaderText {
@@ -257,16 +245,6 @@ function shift(
   if (line === gap.header.line)
     return { line: gap.file.line, column: gap.file.column + column - gap.header.column };
   return { line: gap.file.line + line - gap.header.line, column };
-}
-
-/** Unescapes a JSON string. Returns the text unchanged if it is not valid. */
-function unescaped(string: string): string {
-  if (!string.includes('\\')) return string;
-  try {
-    return JSON.parse(`"${string}"`);
-  } catch {
-    return string;
-  }
 }
 
 /** The position just after a text. */

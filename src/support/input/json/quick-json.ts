@@ -1,6 +1,5 @@
 import { textOf } from '../bytes.js';
-
-const [QUOTE, BACKSLASH, COLON] = [0x22, 0x5c, 0x3a];
+import { COLON, JsonScanner } from './scanner.js';
 
 /**
  * Parses JSON with `JSON.parse`, which is fast but gives no positions and accepts duplicate keys.
@@ -67,11 +66,9 @@ function colonsIn(bytes: Uint8Array): number {
 }
 
 function colonsOutsideOfStrings(bytes: Uint8Array): number {
-  let [count, inString] = [0, false];
-  for (let i = 0; i < bytes.length; i++) {
-    if (bytes[i] === QUOTE) inString = !inString;
-    else if (inString) i += bytes[i] === BACKSLASH ? 1 : 0;
-    else if (bytes[i] === COLON) count++;
-  }
+  const scanner = new JsonScanner(Number.POSITIVE_INFINITY);
+  let count = 0;
+  for (let i = scanner.next(bytes, 0); i < bytes.length; i = scanner.next(bytes, i + 1))
+    if (bytes[i] === COLON) count++;
   return count;
 }
