@@ -7,9 +7,10 @@ import { modelOf } from '../../commands/model/model-of.js';
 import { withRequiredProblem } from '../../commands/model/question.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Failures } from '../../kernel/model/model.js';
-import { type NamedChain, withNamedSteps } from '../../similarity/chain/chain.js';
+import { type Chain, type NamedChain, withNamedSteps } from '../../similarity/chain/chain.js';
 import { wrongCallMessage } from '../../support/input/wrong-call.js';
 import { runToEnd } from '../../support/work.js';
+import { withText } from './chain-string.js';
 import { asConstructed } from './given-proof.js';
 import { rethrow } from './options/program-words.js';
 import { ownOptions, parsedOptions } from './options/read.js';
@@ -29,7 +30,8 @@ export interface GenerateSettings extends ModelSettings {
 /**
  * The chain that proves the lower bound, or one `between` two executions. Its steps are computed on
  * demand, as in `for (const { execution, witness, name } of chain)`, so it may have any length.
- * `countLinks(chain.derivation)` gives that length.
+ * `countLinks(chain.derivation)` gives that length, and `String(chain)` the text of its `.chain`
+ * file.
  * @throws CommandError if the options are invalid, or there is no such chain
  */
 export function generate(options: SharedSettings<GenerateSettings>): NamedChain {
@@ -50,11 +52,17 @@ function chainFor(options: SharedSettings<GenerateSettings>): NamedChain {
   const parsed = parsedOptions('generate', own);
   const { processes = options.n, faulty = options.f, strategy, first } = parsed;
   const model = withRequiredProblem(modelOf({ ...parsed, processes, faulty }), parsed);
-  if (between)
-    return withNamedSteps(runToEnd(betweenChain(model, between, { strategy, first })).chain);
+
+  if (between) {
+    return printable(runToEnd(betweenChain(model, between, { strategy, first })).chain);
+  }
   const constructed = chainWithoutSearch(model, parsed);
-  if (constructed) return asConstructed(withNamedSteps(constructed), own);
-  return withNamedSteps(
-    runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)),
-  );
+  if (constructed) {
+    return asConstructed(printable(constructed), own);
+  }
+  return printable(runToEnd(model.problem ? problemChain(model, strategy) : shortestChain(model)));
+}
+
+function printable(chain: Chain): NamedChain {
+  return withText(withNamedSteps(chain));
 }

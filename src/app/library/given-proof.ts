@@ -1,3 +1,4 @@
+import { chainText } from '../../commands/chain/chain-text.js';
 import { CommandError, usageError } from '../../commands/framework/command-error.js';
 import type { OptionTable } from '../../commands/framework/declare/option-spec.js';
 import { textOf } from '../../commands/options/execution.js';
@@ -112,8 +113,7 @@ function selectsSameChain(
   );
 }
 
-async function* bytesOfChain(chain: Chain, first: number): AsyncGenerator<Uint8Array> {
-  const { chainText } = await import('../../commands/chain/chain-text.js');
+function* bytesOfChain(chain: Chain, first: number): Generator<Uint8Array> {
   // The writer reuses its buffers.
   for (const chunk of chainText(chain, { format: 'chain', first }).chunks)
     yield typeof chunk === 'string' ? bytesOf(chunk) : new Uint8Array(chunk);
