@@ -2,14 +2,18 @@ import { CODES } from '../support/input/codes.js';
 import { isRecord } from '../support/text/json.js';
 import { commandsOf, lineOf } from './command-line.js';
 import type { ExpectedResult } from './expectation.js';
-import type { Scenario } from './scenario.js';
+
+interface Recording {
+  readonly run: string;
+  readonly expect: ExpectedResult;
+}
 
 /**
  * Translates the options, codes and JSON fields that earlier releases spelled differently. This
  * happens when a scenario is read, so no other code knows the old spellings. What has no exact
  * equivalent is left as it is. It then counts as a changed result, which `--update` records.
  */
-export function inCurrentSpelling(scenario: Scenario): Scenario {
+export function inCurrentSpelling<S extends Recording>(scenario: S): S {
   const written = commandsOf(scenario.run);
   const commands = written.map(currentCommand);
   const hasChanged = commands.some((words, index) => words !== written[index]);

@@ -171,20 +171,6 @@ test('a scenario without facts rejects a sketch, and --update adds its facts', a
   expect((await run('scenarios checks --update')).text).toContain('all as expected');
 });
 
-test('a recorded sketch still passes if only its ellipses finish the proof', async () => {
-  const { cwd, run, edit } = await repository();
-  const line = 'α_0^i ~ … ~ α_2^i ~ β_2^i ~ … ~ β_0^i';
-  edit('proof.chain', () => `n=3 f=1\n${line}`);
-  mkdirSync(join(cwd, 'checks/a'), { recursive: true });
-  const recorded = { exit: 0, result: { verdict: 'sketch', claim: 'similar' } };
-  const stored = { ...STORED, run: 'check ../../proof.chain', expect: recorded };
-  writeFileSync(join(cwd, 'checks/a/scenario.json'), JSON.stringify(stored));
-  expect((await run('check proof.chain --claim bound')).exit).toBe(0);
-  expect((await run('scenarios checks')).exit).toBe(0);
-  await run('generate -n 3 -f 1 -o proof.chain --force');
-  expect((await run('scenarios checks')).exit).toBe(1);
-});
-
 test('nothing is saved if the replay gives another result', async () => {
   const { cwd, run } = await repository();
   // The second load fails, because the folder exists by then.

@@ -2,8 +2,8 @@ import type { Path } from '../../kernel/model/model.js';
 import type { Definitions } from '../../model/notation/definitions.js';
 import { LinkTest } from '../../similarity/link/link-test.js';
 import { once } from '../../support/collections/lazy.js';
+import { readableText } from '../../support/input/bytes.js';
 import type { Position } from '../../support/input/diagnostic.js';
-import { decode } from '../../support/input/encoding/encoding.js';
 import { LINE_FEED, textLine } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
 import { type FastPath, TextReader } from '../../support/input/text-reader.js';
@@ -160,7 +160,9 @@ class PlainChain<Consumer extends StepConsumer>
 
     // A comment on a line of its own matters too, because it may be a heading for later labels.
     const needsLabel = comment >= 0 && this.consumer.labels !== 'none';
-    const label = needsLabel ? this.#labels.read(textIn(bytes, comment + 1, end)) : undefined;
+    const label = needsLabel
+      ? this.#labels.read(readableText(bytes.subarray(comment + 1, end)))
+      : undefined;
     if (execution === undefined) {
       return undefined;
     }
@@ -188,7 +190,7 @@ class PlainChain<Consumer extends StepConsumer>
     const { bytes, end, line: lineNumber } = this.#scanned;
     const { comment } = this.#scanner;
     const start = bytes.lastIndexOf(LINE_FEED, end - 1) + 1;
-    const text = textIn(bytes, start, comment < 0 ? end : comment) ?? '';
+    const text = readableText(bytes.subarray(start, comment < 0 ? end : comment));
 
     const { model, first } = this.definitions;
     const context = { model, first, count: this.count, mayStandAlone: false };
@@ -207,10 +209,4 @@ interface ScannedLine {
   bytes: Uint8Array;
   end: number;
   line: number;
-}
-
-/** Returns undefined if the bytes are not UTF-8 text. */
-function textIn(bytes: Uint8Array, start: number, end: number): string | undefined {
-  const decoded = decode(bytes.subarray(start, end), { line: 1, column: 1 });
-  return decoded.kind === 'text' ? decoded.text : undefined;
 }

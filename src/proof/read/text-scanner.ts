@@ -255,28 +255,51 @@ export class TextScanner {
     return -1;
   }
 
-  /** Skips a comment, eight bytes at a time. Its bytes may be in any encoding. */
+  /**
+   * Skips a comment, and returns the end of its line. Returns −1 if the comment may not be valid
+   * text, which the decoder then decides.
+   */
   #endOfLine(bytes: Uint8Array, start: number): number {
+    let at = this.#afterAscii(bytes, start);
+    while (bytes[at] !== LINE_FEED) {
+      const length = characterLength(bytes, at);
+      if (length === 0) return -1;
+      at = this.#afterAscii(bytes, at + length);
+    }
+    return at;
+  }
+
+  /** Skips ASCII other than NUL, tabs and line feeds, eight bytes at a time. */
+  #afterAscii(bytes: Uint8Array, start: number): number {
     const view = this.#view;
     let at = start;
     for (const last = this.#lastLineFeed - 8; at <= last; at += 8) {
-      const low = lineFeedsIn(view.getInt32(at, true));
-      const high = lineFeedsIn(view.getInt32(at + 4, true));
+      const low = specialBytesIn(view.getInt32(at, true));
+      const high = specialBytesIn(view.getInt32(at + 4, true));
       if ((low | high) !== 0) return low !== 0 ? at + firstOf(low) : at + 4 + firstOf(high);
     }
-    while (bytes[at] !== LINE_FEED) at++;
+    while (specialBytesIn(0x20202000 | bytes[at]!) === 0) at++;
     return at;
   }
 }
 
 /**
- * Zero if none of the four bytes is a line feed. Otherwise the lowest set bit marks the first line
- * feed.
+ * Zero if all four bytes are ASCII above the line feed. Otherwise the lowest set bit marks the
+ * first byte that is not.
  */
-function lineFeedsIn(word: number): number {
-  // XOR turns line feeds into zero bytes, whose top bit changes to 1 when 1 is subtracted.
-  const zeros = word ^ 0x0a0a0a0a;
-  return (zeros - 0x01010101) & ~zeros & 0x80808080;
+function specialBytesIn(word: number): number {
+  // A byte up to the line feed, 0x0a, gets its top bit set when 0x0b is subtracted.
+  return ((word - 0x0b0b0b0b) | word) & 0x80808080;
+}
+
+/** The length in bytes of a common character, such as α or ≈, and 0 for anything else. */
+function characterLength(bytes: Uint8Array, at: number): number {
+  const first = bytes[at]!;
+  const isContinued = (bytes[at + 1]! & 0xc0) === 0x80;
+  if (first >= 0xc2 && first <= 0xdf) return isContinued ? 2 : 0;
+  if (first >= 0xe1 && first <= 0xec)
+    return isContinued && (bytes[at + 2]! & 0xc0) === 0x80 ? 3 : 0;
+  return first > 0 && first < 0x80 ? 1 : 0;
 }
 
 /** The index of the byte with the lowest set bit. */

@@ -45,10 +45,9 @@ law(
   [
     fc.constantFrom(
       (text: string) => Buffer.from(text),
-      (text: string) => Buffer.from(text, 'latin1'),
       (text: string) => Buffer.from(`\ufeff${text}`),
       (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-      (text: string) => Buffer.from(text, 'utf16le').swap16(),
+      (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
     ),
     fc.array(fc.constantFrom('\n', '\r\n', '\r', ' \n', '\r\n\r\n'), {
       minLength: 4,
@@ -71,7 +70,7 @@ law(
   expect(readFileSync(path)).toEqual(saved(FIXED));
 });
 
-/** Drafts with signs that Windows-1252 has, and the option that each one needs. */
+/** Drafts with characters beyond ASCII, and the option that each one needs. */
 const DRAFTS = [
   [
     'n=4 f=1\nalpha^i = alpha_0^i ~ alpha_1^i ~ … ~ alpha_{n-1}^i ~ beta_{n-1}^i ~ … ~ ' +
@@ -82,9 +81,6 @@ const DRAFTS = [
   ['n=3 f=1\n000\n~p1\xa0000 p0@1–p2', '--fix --next'],
 ] as const;
 
-const inWindows1252 = (text: string): Buffer =>
-  Buffer.from(text.replaceAll('…', '\x85').replaceAll('–', '\x96'), 'latin1');
-
 law(
   [
     fc.constantFrom(...DRAFTS),
@@ -92,21 +88,26 @@ law(
     fc.constantFrom('\n', '\r\n'),
   ],
   { numRuns: 24 },
-)('a text gets the same fix in every encoding', async ([draft, options], comment, ending) => {
-  const text = `sameview/chain 1\n${draft}${comment}\n`.replaceAll('\n', ending);
-  const fixedFile = async (bytes: Buffer): Promise<Buffer> => {
-    const path = join(folder, 'a.chain');
-    writeFileSync(path, bytes);
-    await sameview(['check', path, ...options.split(' ')]);
-    return readFileSync(path);
-  };
+)(
+  'a text gets the same fix in UTF-16, and none if it has an invalid byte',
+  async ([draft, options], comment, ending) => {
+    const text = `sameview/chain 1\n${draft}${comment}\n`.replaceAll('\n', ending);
+    const fixedFile = async (bytes: Buffer): Promise<Buffer> => {
+      const path = join(folder, 'a.chain');
+      writeFileSync(path, bytes);
+      await sameview(['check', path, ...options.split(' ')]);
+      return readFileSync(path);
+    };
 
-  const fixed = (await fixedFile(Buffer.from(text))).toString();
-  expect(fixed).not.toBe(text);
-  for (const encode of [inWindows1252, (it: string) => Buffer.from(`\ufeff${it}`, 'utf16le')]) {
-    expect(await fixedFile(encode(text))).toEqual(encode(fixed));
-  }
-});
+    const fixed = (await fixedFile(Buffer.from(text))).toString();
+    expect(fixed).not.toBe(text);
+    const inUtf16 = (it: string) => Buffer.from(`\ufeff${it}`, 'utf16le');
+    expect(await fixedFile(inUtf16(text))).toEqual(inUtf16(fixed));
+
+    const damaged = Buffer.concat([Buffer.from(`${text}# caf`), Buffer.of(0xe9)]);
+    expect(await fixedFile(damaged)).toEqual(damaged);
+  },
+);
 
 test.each(['human', 'json', 'junit', 'sarif', 'github'])(
   '--fix prints the diff as a note, and then the %s output of the fixed file',

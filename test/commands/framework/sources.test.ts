@@ -21,7 +21,6 @@ test.each([
   ['CR LF', bytesOf('é\r\nP1 – x\r\n')],
   ['colour', bytesOf('é\n\x1b[32mP1 – x\x1b[0m')],
   ['UTF-16', Buffer.from('\ufeffé\nP1 – x', 'utf16le')],
-  ['Windows-1252', Buffer.from('é\nP1 \x96 x', 'latin1')],
 ])('an error excerpt shows the lines of a file with %s as typed', async (_, bytes) => {
   const lines = await Promise.all([1, 2, 3].map((line) => lineOf(holding(bytes), line)));
   expect(lines).toEqual(['é', 'P1 – x', undefined]);

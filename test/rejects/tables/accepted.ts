@@ -10,10 +10,6 @@ export const ACCEPTED: readonly Case[] = [
     ~p1 000 p0@1-p2\r
     ~p2 000 p0@1\r
   `,
-  accepted(0, 'a comment is in Latin-1')`
-    ${PAGE}
-    000  # ${0xe9}tat initial
-  `,
   accepted(2, 'a byte-order mark comes first')`
     \ufeff${PAGE}
     000

@@ -6,6 +6,15 @@ export const BYTES: readonly Case[] = [
     ${PAGE}
     000 ${0xa0}p0@1
   `,
+  invalid('format.encoding', '4:8', 'a comment was saved as Latin-1')`
+    ${PAGE}
+    000  # ${0xe9}tat initial
+  `,
+  invalid('format.encoding', '5:20', 'the label of a link was saved as Latin-1')`
+    ${PAGE}
+    000
+    ~p1 000 p0@1-p2  # ${0xe9}tat
+  `,
   invalid('format.encoding', '2:25', 'a name was saved as Latin-1')`
     ${HEADER},"executions":[
     {"inputs":"000","name":"${0xe9}tat"}

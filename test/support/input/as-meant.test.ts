@@ -13,7 +13,6 @@ n=4 f=1 rounds=1
 ~p3 1000
 `;
 
-const windows = (text: string) => Buffer.from(text, 'latin1');
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 
 /** What editors, mail programs and people make of a text; no place in it moves. */
@@ -21,11 +20,7 @@ const CHANGES: Readonly<Record<string, (text: string) => string | Buffer>> = {
   'with Windows line endings': (text) => text.replaceAll('\n', '\r\n'),
   'with a byte-order mark': (text) => `\ufeff${text}`,
   'in UTF-16': (text) => utf16(`\ufeff${text}`),
-  'in UTF-16 without a byte-order mark': utf16,
   'in UTF-16, big-endian': (text) => utf16(`\ufeff${text}`).swap16(),
-  'in Windows-1252': windows,
-  'in Windows-1252, with a dash': (text) =>
-    Buffer.from([...windows(text.replaceAll('-p', '\x96p'))]),
   'with typographic dashes': (text) => text.replaceAll('-p', '–p'),
   'with minus signs': (text) => text.replaceAll('-p', '−p'),
   'with ∼ for ~': (text) => text.replaceAll('~', '∼'),
@@ -61,11 +56,18 @@ test.each(Object.keys(CHANGES))(
   },
 );
 
+test.each([
+  ['Windows-1252', Buffer.from(CHAIN.replace('-p', '\x96p'), 'latin1')],
+  ['UTF-16 without a byte-order mark', utf16(CHAIN)],
+  ['UTF-16 with half a surrogate pair', utf16(`\ufeff# \ud800\n${CHAIN}`)],
+])('a chain in %s is an error that says how to save it', async (_, stdin) => {
+  const { exit, stdout } = await check(stdin);
+  expect(exit).toBe(2);
+  expect(stdout).toMatch(/^<stdin>:\d+:\d+: format.encoding: .*hint: .*save .* as UTF-8/s);
+});
+
 test.each(Object.keys(CHANGES).slice(2))('--strict rejects a chain %s', async (name) => {
-  // Comments may be in any encoding.
-  const text = CHAIN.replace(':p1', ':p1 ü');
-  const isInComment = name === 'in Windows-1252';
-  const stdin = CHANGES[name]!(isInComment ? text : CHAIN);
+  const stdin = CHANGES[name]!(CHAIN);
   expect((await sameview('check - --strict', { stdin })).exit).toBe(2);
 });
 

@@ -148,10 +148,9 @@ test.each([
   expect(result.lines.map((line) => line.text)).toEqual(lines);
 });
 
-test('a comment may be in any encoding, but the text before it may not', () => {
+test('an invalid byte is an error at its position, even in a comment', () => {
   const latin = (text: string) => Buffer.from(`${FIRST}n=3 f=1\n${text}\n`, 'latin1');
-  expect(told(latin('# für\na # für')).lines.map((line) => line.text)).toEqual(['a']);
-  for (const text of ['fü', 'für', 'für # für'])
+  for (const text of ['fü', 'für', 'für # für', '#ü'])
     expect(read(latin(text))).toMatchObject({
       diagnostic: { code: 'format.encoding', at: { line: 3, column: 2 } },
     });

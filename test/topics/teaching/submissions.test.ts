@@ -53,7 +53,7 @@ test.each<[string, FileTree, (number | null)[]]>([
   [
     'a comment in another encoding',
     { 'answer1.chain': Buffer.from(`#\x81\n${ONE}`, 'latin1') },
-    [1, 0],
+    [null, 0],
   ],
 ])('a submission with %s is graded, or left for review if ambiguous', async (_, files, ada) => {
   const { points, stdout } = await graded(inFolder('in/ada', files));

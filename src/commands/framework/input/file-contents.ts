@@ -1,4 +1,4 @@
-import { utf16Of } from '../../../support/input/encoding/encoding.js';
+import { encodingOf } from '../../../support/input/encoding/encoding.js';
 import type { Chunks } from '../../../support/input/input.js';
 import {
   type Declaration,
@@ -12,6 +12,8 @@ export interface FileContents {
   /** The first bytes, which are all bytes of a small file. */
   readonly start: Uint8Array;
   readonly startText: string;
+  /** Whether the start has a NUL, which is how Git recognises binary data. */
+  readonly hasNul: boolean;
   /** The format that the file states for itself, in a header or in a JSON field. */
   readonly declaration: Declaration | undefined;
   /** Whether a JSON proof occurs in it, if only among other text. */
@@ -34,18 +36,23 @@ export async function scanContents(chunks: Chunks, depth: SearchDepth): Promise<
   try {
     const first: Uint8Array = (await reader.next()).value ?? new Uint8Array();
     const start = new Uint8Array(depth === 'start' ? first.subarray(0, START_BYTES) : first);
-    const decoder = new TextDecoder(utf16Of(start) ?? 'utf-8');
-    const startText = decoder.decode(start);
+    const encoding = encodingOf(start);
+    const decoder = new TextDecoder(encoding);
+    const searchable = encoding === 'utf-8' ? withoutSingleNuls : (chunk: Uint8Array) => chunk;
+    const searchableStart = searchable(start);
+    const startText = decoder.decode(searchableStart);
+    const hasNul = searchableStart.length < start.length || startText.includes('\0');
     let hasJsonProof = indexOfJsonProof(startText) >= 0;
 
     let next = depth === 'start' ? undefined : await reader.next();
     async function* fromStart(): AsyncGenerator<Uint8Array> {
-      yield start;
+      yield searchableStart;
       let text = startText;
       for (; next && !next.done; next = await reader.next()) {
-        text = text.slice(-OVERLAP) + decoder.decode(next.value);
+        const chunk = searchable(next.value);
+        text = text.slice(-OVERLAP) + decoder.decode(chunk);
         hasJsonProof ||= indexOfJsonProof(text) >= 0;
-        yield next.value;
+        yield chunk;
       }
     }
 
@@ -53,8 +60,29 @@ export async function scanContents(chunks: Chunks, depth: SearchDepth): Promise<
     const hasMore = next !== undefined && !next.done;
     const needsSearch = hasMore || mayDeclareFormat(startText);
     const declaration = needsSearch ? await findDeclaration(fromStart()) : undefined;
-    return { start, startText, declaration, hasJsonProof };
+    return { start, startText, hasNul, declaration, hasJsonProof };
   } finally {
     await reader.return?.();
   }
+}
+
+/**
+ * Removes the last NUL of each run. A proof with a stray NUL, or in UTF-16 without a mark, is then
+ * still found, so that its reader can reject it. A longer run still ends the search.
+ */
+function withoutSingleNuls(bytes: Uint8Array): Uint8Array {
+  if (!bytes.includes(0)) {
+    return bytes;
+  }
+
+  // Every binary file in a folder comes here, and `filter` is several times slower than a loop.
+  const kept = new Uint8Array(bytes.length);
+  let length = 0;
+  for (let index = 0; index < bytes.length; index++) {
+    const byte = bytes[index] ?? 0;
+    if (byte !== 0 || bytes[index + 1] === 0) {
+      kept[length++] = byte;
+    }
+  }
+  return kept.subarray(0, length);
 }

@@ -1,3 +1,5 @@
+import { GrowingBuffer } from '../../../support/input/bytes.js';
+import { decode } from '../../../support/input/encoding/encoding.js';
 import { type Chunks, type Input, linesOf, openInput } from '../../../support/input/input.js';
 import { shellWord } from '../../../support/text/shell.js';
 import { CommandError } from '../command-error.js';
@@ -59,14 +61,17 @@ const MAX_LINE_MIB = 64;
 
 /** Reads a file, or standard input for `-`, and joins its lines with spaces. */
 export async function readAsOneLine(context: Context, path: string): Promise<string> {
-  const decoder = new TextDecoder();
-  let text = '';
-  for await (const chunk of linesOf(readFrom(context, path), context.reading(sourceName(path)))) {
-    text += decoder.decode(chunk, { stream: true });
-    if (text.length > MAX_LINE_MIB << 20)
-      throw unreadable(sourceName(path), `it is larger than ${MAX_LINE_MIB} MiB`);
+  const source = sourceName(path);
+  const buffer = new GrowingBuffer();
+  for await (const chunk of linesOf(readFrom(context, path), context.reading(source))) {
+    buffer.add(chunk);
+    if (buffer.length > MAX_LINE_MIB << 20)
+      throw unreadable(source, `it is larger than ${MAX_LINE_MIB} MiB`);
   }
-  return text.replaceAll('\n', ' ').trim();
+
+  const decoded = decode(buffer.bytes, { line: 1, column: 1 });
+  if (decoded.kind === 'invalid') throw new CommandError(decoded.diagnostic, source);
+  return decoded.text.replaceAll('\n', ' ').trim();
 }
 
 /** Streams a file. `reusesBuffer` is faster, but each chunk may be overwritten by the next. */

@@ -22,13 +22,11 @@ export function notText(bytes: Uint8Array, format: string): Invalid | undefined 
     : undefined;
 }
 
-/** The text of a whole file, whatever its encoding and its line endings. */
+/** The text of a whole file in UTF-8 or in UTF-16 with a mark, with line feeds as line endings. */
 export async function decodeSavedText(
   bytes: Uint8Array,
   reading: Reading,
 ): Promise<Decoded | Invalid> {
-  const reader = new WholeReader<Decoded>(Number.POSITIVE_INFINITY, (all) =>
-    decode(all, START, reading),
-  );
+  const reader = new WholeReader<Decoded>(Number.POSITIVE_INFINITY, (all) => decode(all, START));
   return read(await openInput([bytes], reading), () => reader);
 }

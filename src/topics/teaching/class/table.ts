@@ -1,4 +1,5 @@
-import { type Invalid, invalid } from '../../../support/input/diagnostic.js';
+import { type Invalid, invalid, toInvalid } from '../../../support/input/diagnostic.js';
+import type { Decoded } from '../../../support/input/encoding/encoding.js';
 import { withoutWrappers } from '../../../support/input/pasted-text.js';
 import { Reading } from '../../../support/input/reading.js';
 import { type CsvCell, withoutFormulas } from '../../../support/text/escape.js';
@@ -23,9 +24,9 @@ export const MAX_STUDENTS = 5000;
 /** Maximum number of rows, including empty ones. */
 const MAX_ROWS = 3 * MAX_STUDENTS;
 
-/** Reads a table as spreadsheets save it: with commas, semicolons or tabs, in any encoding. */
+/** Reads a table as spreadsheets save it: with commas, semicolons or tabs. */
 export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid> {
-  const saved = notText(bytes, 'CSV') ?? (await decodeSavedText(bytes, new Reading()));
+  const saved = notText(bytes, 'CSV') ?? (await decodeTable(bytes));
   if (saved.kind === 'invalid') return saved;
   const text = withoutWrappers(saved.text, new Reading()).replace(/^sep=.$/im, '');
   const separator = separatorOf(text);
@@ -117,4 +118,11 @@ export function spreadsheet(
     rows.map((row) => row.map(cell)),
     separator,
   );
+}
+
+async function decodeTable(bytes: Uint8Array): Promise<Decoded | Invalid> {
+  const saved = await decodeSavedText(bytes, new Reading());
+  if (saved.kind === 'text' || saved.diagnostic.code !== 'format.encoding') return saved;
+  const hint = 'save the table as UTF-8; in Excel, choose the file type "CSV UTF-8"';
+  return toInvalid({ ...saved.diagnostic, hint });
 }

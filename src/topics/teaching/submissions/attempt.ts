@@ -1,5 +1,5 @@
 import { decodeHTML } from 'entities/decode';
-import { bytesOf, readableText } from '../../../support/input/bytes.js';
+import { bytesOf } from '../../../support/input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Reading } from '../../../support/input/reading.js';
 import type { Pause } from '../../../support/work.js';
@@ -72,14 +72,7 @@ async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {
   if (read.kind === 'invalid') return { ...empty, fault: read.diagnostic };
   const { bytes } = read;
   const saved = notText(bytes, 'plain text') ?? (await decodeSavedText(bytes, reading));
-  if (saved.kind === 'invalid') {
-    // The comments of a chain may be in any encoding.
-    const text = readableText(bytes);
-    const isChain = /^(?:\s|#.*\n)*sameview\/chain/.test(
-      text.slice(0, 4096).replaceAll('\r', '\n'),
-    );
-    return isChain ? { ...empty, bytes, text } : { ...empty, fault: saved.diagnostic };
-  }
+  if (saved.kind === 'invalid') return { ...empty, fault: saved.diagnostic };
   const isPage = !reading.isStrict && (isHtml(saved.text) || /\.html?$/i.test(file.name));
   const text = isPage ? htmlText(saved.text) : saved.text;
   if (text.trim() === '') return { ...empty, fault: EMPTY };

@@ -7,12 +7,12 @@ test.each([
   ['UTF-8', Buffer.from('# é\nx = 1\n')],
   ['UTF-8 with a byte order mark and CRLF', Buffer.from('\ufeff# é\r\nx = 1\r\n')],
   ['UTF-16', Buffer.from('\ufeff# é\r\nx = 1\r\n', 'utf16le')],
-  ['Windows-1252', Buffer.from('# é\nx = 1\n', 'latin1')],
 ])('opens a file that was saved as %s', async (_name, bytes) => {
   expect(await opened(bytes)).toEqual({ 'a.py': '# é\nx = 1\n' });
 });
 
-test('says why a binary or large file cannot be opened', async () => {
-  expect(await opened(Buffer.from('PK\x03\x04\0\0'))).toContain('not a text file');
+test('says why a file that is too large, or not valid text, cannot be opened', async () => {
+  expect(await opened(Buffer.from('PK\x03\x04\0\0'))).toContain('not valid text');
+  expect(await opened(Buffer.from('x = 1\n# é\n', 'latin1'))).toMatch(/line 2 .* UTF-8/);
   expect(await opened(Buffer.alloc(1_000_001, 'x'))).toContain('larger than 1 MB');
 });

@@ -118,17 +118,6 @@ test('a non-breaking space in the first line is named in the error message', asy
   expect(stdout).toContain('<stdin>:1:15: format.syntax: found a non-breaking space (U+00A0)');
 });
 
-test('a comment may be in any encoding, but the rest of a line may not', async () => {
-  const chain = (line: string) =>
-    Buffer.from(`sameview/chain 1\nn=3 f=1 rounds=1\n000\n${line}\n`, 'latin1');
-  expect((await sameview('check - --strict', { stdin: chain('~p1 000 # für') })).exit).toBe(0);
-  const { exit, stdout } = await sameview('check - --strict', { stdin: chain('~p1 000 ü # für') });
-  expect([exit, stdout.split('\n')[0]]).toEqual([
-    2,
-    '<stdin>:4:9: format.encoding: the input is not valid UTF-8',
-  ]);
-});
-
 /** Ways in which people write an execution that the notation does not know. */
 const HABITS: Readonly<Record<string, (text: string) => string>> = {
   'process numbers without their p': (text) => text.replaceAll('p', ''),

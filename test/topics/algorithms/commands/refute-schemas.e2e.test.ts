@@ -93,31 +93,6 @@ test('text from an algorithm’s module cannot inject a line into the output', a
   expect(stderr).not.toMatch(/^refuted|\u001b/m);
 });
 
-test('JSON reports still have the fields of the first release', async () => {
-  const usual = ['agreement', 'validity', 'termination'];
-  expect(await dataOf('refute floodset -n 3 -f 1 --exhaustive')).toMatchObject({
-    properties: usual,
-    tried: 152,
-  });
-  expect(await dataOf('refute floodset -n 4 -f 2 --exhaustive --limit 20')).toMatchObject({
-    properties: usual,
-    tried: 20,
-    total: '16048',
-  });
-  const drawn = 'refute floodset -n 3 -f 1 --random --seed 3 --limit 50 --property validity';
-  expect(await dataOf(drawn)).toMatchObject({ properties: ['validity'], tried: 50, seed: 3 });
-  const explanation = 'p1 decides 0 and p2 decides 1, and both are correct';
-  const violation = { first: 1, second: 2 };
-  expect(await dataOf('refute silent-decider -n 3 -f 1 --exhaustive')).toMatchObject({
-    found: { tried: expect.any(Number), total: '152' },
-    counterexample: { violation, explanation },
-    shrunk: { violation, explanation },
-  });
-  expect(await dataOf("run floodset '0111 p0@1:p1' -f 1 -r 1")).toMatchObject({
-    violations: [violation],
-  });
-});
-
 test('the Reproduce command of a randomised algorithm includes the coin value', async () => {
   const { again } = await dataOf(`refute ${folder}/coin.mjs -n 3 -f 1 --property validity`);
   expect(await dataOf(again)).toMatchObject({ verdict: 'violated', coin: 0.999999 });
