@@ -9,7 +9,7 @@ import { verifyProofs } from './verify/verify-proofs.js';
 
 const HELP = `
 To grade, give -n and -f, because otherwise each file chooses its own model.
-A sketch, an unfinished chain, too few rounds and any warning all fail, with every reporter.
+Unlike "check", it has no option that accepts a sketch, an unfinished chain or too few rounds.
 Comments such as "# expect" never change the verdict. Use "sameview scenarios" to replay them.
 In a folder, a proof is found by its extension or by its header. Hidden folders and node_modules
 are skipped, unless you name them.

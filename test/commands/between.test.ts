@@ -103,5 +103,5 @@ test.each([
   '-n 4 --values 3 --failures send-omission',
 ])('new chain %s writes a valid chain for that model', async (options) => {
   const file = write('new.chain', (await sameview(`new chain ${options}`)).stdout);
-  expect((await sameview(`check '${file}' ${options}`)).stdout).toMatch(/^accepted/);
+  expect((await sameview(`check '${file}' ${options}`)).stdout).toMatch(/^unfinished/);
 });

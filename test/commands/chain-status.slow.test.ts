@@ -52,7 +52,9 @@ const COMMANDS = [
 
 function statusIn(output: string): string {
   const found = Object.entries(MARKS).filter(([, mark]) => mark.test(output));
-  return found.map(([status]) => status).join() || 'proof';
+  // `check` calls a sketch unfinished too.
+  const statuses = found.map(([status]) => status).join();
+  return statuses.replace('sketch,unfinished', 'sketch') || 'proof';
 }
 
 describe.each(FILES)('a chain with the status %s, %j', (status, body) => {

@@ -41,14 +41,15 @@ describe('check', () => {
       stdin: 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n',
     });
     expect([exit, stdout]).toEqual([
-      0,
-      'accepted: a single execution, 000, with no links\nThis proves nothing yet.\n\n' +
+      1,
+      'unfinished: a single execution, 000, with no links\nThis proves nothing yet.\n\n' +
         '  hint: Continue from 000 on line 3. Still to change: the inputs of p0, p1, p2.\n' +
         '  Open goals:\n' +
         "    change p0's input\n" +
         '    └ silence p0 from round 1 on, or the others would see its input change\n' +
         "      └ next: remove p0's round-1 message to p2, " +
-        'which is safe because p2 has no round left to tell anyone\n',
+        'which is safe because p2 has no round left to tell anyone\n' +
+        '  hint: to require only valid links, add --claim similar\n',
     ]);
   });
 
@@ -128,7 +129,13 @@ test('check reports on each of several files, and exits with 1 if any is rejecte
   const [good, bad] = ['cut-short', 'wrong'].map((it) => join(folder, `${it}.chain`));
   writeFileSync(good!, `${head(3, 1)}000\n~p1 000 p0@1-p2\n`);
   writeFileSync(bad!, `${head(3, 1)}000\n~p2 000 p0@1-p2\n`);
-  const { exit, stdout } = await sameview(['check', good!, bad!, '--reporter', 'junit']);
+  const { exit, stdout } = await sameview([
+    'check',
+    good!,
+    bad!,
+    '--claim=similar',
+    '--reporter=junit',
+  ]);
   expect(exit).toBe(1);
   expect(stdout).toContain('tests="2" failures="1"');
   const data = JSON.parse((await sameview(['check', good!, bad!, '--reporter', 'json'])).stdout);

@@ -91,7 +91,7 @@ describe('generate --shard', () => {
     );
     expect(exit).toBe(0);
     expect((await sameview('check -', { stdin: stdout })).stdout).toMatch(
-      /^accepted: \d\d links, but not the lower bound /,
+      /^unfinished: \d\d links, but not the lower bound /,
     );
   });
 });

@@ -159,11 +159,11 @@ describe('merge', () => {
   test('accepts more shards than links, and a single shard with the whole chain', async () => {
     for (let i = 1; i <= 3; i++)
       await sameview(`check -n 2 -f 0 --shard ${i}/3 --result ${at(`${i}.json`)}`);
-    expect((await sameview(`merge ${folder} --claim bound`)).stdout).toMatch(
+    expect((await sameview(`merge ${folder} --claim bound -r 0`)).stdout).toMatch(
       /^accepted: a valid chain of 2 links from 00 to 11/,
     );
     await sameview(`check -n 2 -f 0 --result ${at('all.json')}`);
-    expect((await sameview(`merge ${at('all.json')} --claim bound`)).stdout).toMatch(
+    expect((await sameview(`merge ${at('all.json')} --claim bound -r 0`)).stdout).toMatch(
       /^accepted: a valid chain of 2 links from 00 to 11/,
     );
   });

@@ -103,7 +103,7 @@ test.each(['F=1 N=3', 'F = 1, n = 3', 'Rounds=1 n=3 f=1', 'F = 000'])(
   'with -n and -f, the line %s is still read as the model or as a definition',
   async (line) => {
     const text = `sameview/chain 1\n${line}\n000 ~ 000 p0@1-p1`;
-    expect((await run(['check', '-', '-n', '3', '-f', '1'], text)).stdout).toMatch(/^accepted/);
+    expect((await run(['check', '-', '-n', '3', '-f', '1'], text)).stdout).toMatch(/^unfinished/);
   },
 );
 

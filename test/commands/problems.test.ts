@@ -52,7 +52,7 @@ test.each([
   ['uniform=1 deadline=1', 'deadline=1', 'only uniform agreement binds a faulty process'],
   ['p0@1:p1 p1@2', 'p0@1 p1@2', 'its views differ from round 1 on'],
 ])('a link with %s replaced by %s is rejected with a reason', async (from, to, reason) => {
-  expect((await run('check a.chain', EARLY)).exit).toBe(0);
+  expect((await run('check a.chain --claim similar', EARLY)).exit).toBe(0);
   const { exit, stdout } = await run('check a.chain', EARLY.replace(from, to));
   expect([exit, stdout]).toEqual([1, expect.stringContaining(reason)]);
 });

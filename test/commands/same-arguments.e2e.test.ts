@@ -8,11 +8,11 @@ const { stdout: CHAIN } = await sameview('generate -n 3 -f 1 --format chain');
 const { stdout: LEMMAS } = await sameview('generate -n 3 -f 1 --format proof');
 const READERS = ['check', 'draw', 'expand', 'explore --terminal'];
 
-/** Expects a command line to succeed, and to print what a more explicit one prints. */
+/** Expects a command line to read its input, and to answer as a more explicit one does. */
 async function expectSame(line: string, explicit: string, stdin = '', explicitInput = stdin) {
   const { exit, stdout, stderr } = await sameview(line, { stdin });
-  expect(exit, `${line}\n${stderr}`).toBe(0);
-  expect(stdout, line).toBe((await sameview(explicit, { stdin: explicitInput })).stdout);
+  expect(exit, `${line}\n${stderr}`).toBe(stdout.startsWith('unfinished') ? 1 : 0);
+  expect(await sameview(explicit, { stdin: explicitInput }), line).toMatchObject({ exit, stdout });
   return stderr;
 }
 
@@ -33,7 +33,11 @@ test.each([
 
 test.each(READERS)('%s completes the model of a proof in any form', async (command) => {
   await expectSame(`${command} - -f 2`, `${command} - -n 4 -f 2`, LEMMAS.replace(/^n=.*/m, ''));
-  await expectSame(`${command} - -f 1`, `${command} - -n 3 -f 1`, 'α^0 ~ α_1^0');
+  await expectSame(
+    `${command} - -f 1`,
+    `${command} - -n 3 -f 1`,
+    'α^i ~ α_1^i ~ α_2^i ~ β_2^i ~ β_1^i ~ α^{i+1}',
+  );
   for (const [chain, model] of [
     ["'α^0 ~ α_1^0' -n 4", '-n 4 -f 1'],
     ["'α^0 ~ α_1^0' -f 1", '-n 3 -f 1'],

@@ -32,12 +32,12 @@ slowTest.each([
   ['-n 50 -f 1', 4950, SLIDES],
 ] as const)('with %s, a sketch expands to a proof of %i links', async (model, links, text) => {
   expect(await report(model, text)).toMatchObject({
-    exit: 0,
+    exit: 1,
     verdict: 'sketch',
     claim: 'similar',
     links,
   });
-  expect((await run(`check - ${model}`, text)).stdout).toMatch(/^sketch: /);
+  expect((await run(`check - ${model} --allow-gaps`, text)).stdout).toMatch(/^sketch: /);
   const { stdout } = await run(`expand - ${model}`, text);
   expect(await report('--claim bound --require-witnesses', stdout)).toMatchObject({
     verdict: 'accepted',
@@ -64,7 +64,7 @@ describe.each([
     const rejected = await run(`check - ${options}`, HEADER + text);
     expect(rejected).toMatchObject({
       exit: 1,
-      stdout: expect.stringMatching(/is a gap|leaves out/),
+      stdout: expect.stringMatching(/is a gap|leaves out|fill 1 gap|this sketch does not/),
     });
     expect(rejected.stdout).not.toMatch(/p0@1|--between|expand/);
     const allowed = await run(`check - ${options} --allow-gaps`, HEADER + text);
@@ -198,8 +198,8 @@ const READINGS = [
 slowTest.each(READINGS)(
   'with %s, draw, explore and expand read %j as check does',
   async (options, text) => {
-    const { exit, verdict, model, start, end, links } = await report(options, text);
-    expect(exit).toBe(0);
+    const { diagnostics, verdict, model, start, end, links } = await report(options, text);
+    expect(diagnostics).toEqual([]);
     expect(await run(`draw - ${options}`, text)).toMatchObject({ exit: 0 });
     const page = (await run(`explore - ${options} -o -`, text)).stdout;
     const subject = JSON.parse(/id="subject">(.*?)<\/script>/.exec(page)![1]!);

@@ -67,7 +67,7 @@ test.each(['X(k) := 1^k 0^{n-k}', 'X[k] := 1^k 0^{n-k}'])(
   '%s gets a line that works',
   async (line) => {
     const check = (it: string) =>
-      sameview('check - -n 3 -f 1', { stdin: `${it}\nX_1 ~ X_1 p0@1-p2` });
+      sameview('check - -n 3 -f 1 --claim similar', { stdin: `${it}\nX_1 ~ X_1 p0@1-p2` });
     const [, corrected] = /subscripts: "(.*)"/.exec((await check(line)).stdout)!;
     expect((await check(corrected!)).exit).toBe(0);
   },

@@ -7,7 +7,8 @@ import { CASES } from './cases.js';
 import { judged } from './judged.js';
 import type { Case } from './table.js';
 
-const judge = (it: Case) => judged('-', it.kind === 'accepted' ? [] : it.options, it.bytes);
+const judge = (it: Case) =>
+  judged('-', it.kind === 'accepted' ? ['--claim', 'similar'] : it.options, it.bytes);
 
 const EXITS = { accepted: EXIT.holds, rejected: EXIT.fails, invalid: EXIT.invalid };
 
@@ -56,6 +57,7 @@ testMessages(
  * test/app/cli/formats.e2e.test.ts, and for gaps and equations test/commands/sketch.test.ts.
  */
 const ELSEWHERE: readonly Code[] = [
+  'format.conflict',
   'claim.unproven',
   'claim.few-rounds',
   'claim.late-deadline',

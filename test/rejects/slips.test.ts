@@ -50,7 +50,7 @@ test.each(['p2 000 p0@1-p1', 'P2 000 p0@1-p1', '2 000 p0@1-p1', '000 p0@1-p1'])(
     const [, fixed] = /hint: (?:write "|did you.*\n\n.*\n.*\+ )([^"\n]*)/.exec(stdout) ?? [];
     expect(stdout).toContain(`before "${line}"`);
     expect(fixed).toMatch(/^~(p2)? 000 p0@1-p1$/);
-    expect((await check(START + fixed)).exit).toBe(0);
+    expect((await check(START + fixed)).stdout).toMatch(/^unfinished: 1 link/);
   },
 );
 

@@ -4,6 +4,7 @@ import { type CommandHost, EXIT, type Stream } from '../../commands/framework/ho
 import { MemorySink } from '../../commands/framework/host/memory-files.js';
 import { FILE_SCREEN } from '../../commands/framework/output/write-answer.js';
 import type { Finding } from '../../report/answer.js';
+import { allWarningsOf } from '../../report/answer.js';
 import type { Warning } from '../../report/warning.js';
 import { once } from '../../support/collections/lazy.js';
 import { readableText } from '../../support/input/bytes.js';
@@ -58,7 +59,7 @@ export async function capture(
     if (output.isFull) break;
   }
   const { answer } = responses.at(-1)!;
-  const warnings = responses.flatMap((it) => it.answer.warnings ?? []);
+  const warnings = responses.flatMap((it) => allWarningsOf(it.answer));
   const data = once(() => reportOf(answer));
   return {
     exit: EXIT[answer.outcome],

@@ -58,8 +58,12 @@ export function modelRequirements(
   options: QuestionOptions & StatedModel & WholeBoundOption,
 ): ChainRequirements {
   const leavesRoundsOpen = options.isWholeBound && options.rounds === undefined;
+  const model = requiredModel(options, { leavesRoundsOpen });
+  // By itself, -r accepts a file's rounds. In `verify` it accepts nothing, so it states a question.
+  const asksOnlyRounds = !options.isWholeBound && Object.keys(model ?? {}).join() === 'rounds';
   return {
-    model: requiredModel(options, { leavesRoundsOpen }),
+    model,
+    ...(asksOnlyRounds && { asksOnlyRounds }),
     problem: requiredProblem(options),
     origins: originsOf(options),
     ...(options.processes !== undefined && { replacesN: true }),

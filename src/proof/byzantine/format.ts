@@ -1,5 +1,6 @@
 import type { WindowFault } from '../../kernel/byzantine/checker.js';
 import { modelDiagnostic } from '../../model/notation/explain-execution.js';
+import { openWithoutConflict } from '../../support/input/conflict.js';
 import {
   type Diagnostic,
   diagnosticOf,
@@ -39,12 +40,12 @@ const [MAX_BYTES, MAX_WINDOWS] = [32 << 20, 1000];
  * Reads a file in the format `sameview/windows`, and checks the proof in it.
  * @param validity applies if the file states none
  */
-export function checkWindows(
+export async function checkWindows(
   chunks: TextSource,
   validity?: 'sender',
 ): Promise<CheckedWindows | Invalid> {
   return read(
-    chunks,
+    await openWithoutConflict(chunks),
     ({ reading }) => new TextReader(new WindowsGrammar(validity, reading), MAX_BYTES, reading),
   );
 }

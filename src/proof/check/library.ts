@@ -1,8 +1,9 @@
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Sketch } from '../../similarity/connect/fill-gaps.js';
+import { openWithoutConflict } from '../../support/input/conflict.js';
 import { type Diagnostic, toInvalid } from '../../support/input/diagnostic.js';
-import { openInput, type TextSource } from '../../support/input/input.js';
+import type { TextSource } from '../../support/input/input.js';
 import { runToEnd } from '../../support/work.js';
 import { explainFault } from '../faults/explain-fault.js';
 import { type FaultyChain, faultyChain } from '../faults/faults.js';
@@ -27,7 +28,7 @@ export async function readChain(
   known?: Model,
 ): Promise<ReadResult> {
   const supplied = { ...known, defaultProblem: sink.defaultProblem };
-  const { input, hasStatements } = await lookAhead(await openInput(chunks), supplied);
+  const { input, hasStatements } = await lookAhead(await openWithoutConflict(chunks), supplied);
   const start = (header: ChainHeader): SinkAdapter => new SinkAdapter(sink, header);
   if (!hasStatements) {
     const { consumer, end } = await readSteps(input, { supplied, start });

@@ -28,6 +28,8 @@ export interface ChainRequirements {
    * chain that states no problem is checked for this one.
    */
   readonly model?: Partial<Model> | undefined;
+  /** Whether `model` has only the rounds, and leaves the failures and the problem to the chain. */
+  readonly asksOnlyRounds?: boolean | undefined;
   /** Like `model.problem`, but without a requirement on the rest of the model. */
   readonly problem?: AgreementProblem | undefined;
   /**
@@ -144,11 +146,12 @@ export function settleQuestion(
   const model = problemFrom !== 'requirements' ? stated : modelFault(imposed) ? size : imposed;
   // An n that only completes the model line asks nothing of the line's other fields.
   const asksOnlyN = isPartial && Object.keys(requirements.model ?? {}).join() === 'n';
+  const keepsOtherFields = asksOnlyN || requirements.asksOnlyRounds;
   return {
     model,
     requirements: {
       ...requirements,
-      ...(asksOnlyN && { model: { ...stated, ...requirements.model } }),
+      ...(keepsOtherFields && { model: { ...stated, ...requirements.model } }),
       ...(problemFrom === 'text' && !requirements.model && { problem: undefined }),
       ...ends?.(model),
     },

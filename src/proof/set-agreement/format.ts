@@ -5,6 +5,7 @@ import {
 } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { formatExecution } from '../../model/notation/notation.js';
+import { openWithoutConflict } from '../../support/input/conflict.js';
 import {
   type Diagnostic,
   type Invalid,
@@ -28,9 +29,9 @@ import { setAgreementModelText } from './provable.js';
  * Reads a lower-bound proof for k-set agreement from a stream of bytes. The proof is a list of
  * simplices, each of which is an execution with k + 1 of its correct processes.
  */
-export function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadResult> {
+export async function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadResult> {
   return read<ReadResult>(
-    chunks,
+    await openWithoutConflict(chunks),
     ({ reading }) => new TextReader(new SimplicesGrammar(sink, reading), undefined, reading),
   );
 }

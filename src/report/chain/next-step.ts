@@ -30,3 +30,8 @@ function renderNextStep(next: NextStep, style: Style): string {
   const goals = `  ${style.hint('hint:')} ${describeNextStep(next).join('\n  ')}`;
   return next.fix ? `${goals}\n\n  This line can come next:\n${renderFix(next.fix, style)}` : goals;
 }
+
+/** Adds a sentence below the verdict. */
+export function withRemark<A extends CheckAnswer>(answer: A, remark: string): A {
+  return { ...answer, text: (screen) => `${answer.text?.(screen) ?? ''}${remark}\n` };
+}

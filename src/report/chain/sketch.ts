@@ -8,8 +8,9 @@ import { groupBy } from '../../support/collections/groups.js';
 import { count, grouped, groupedCount } from '../../support/text/count.js';
 import { exactNumber } from '../../support/text/json.js';
 import type { CheckAnswer } from '../answer.js';
+import type { Style } from '../style.js';
 import { columns } from '../table.js';
-import { verdictHead } from './check-answer.js';
+import { headUnlessDraft } from './check-answer.js';
 import {
   NEEDS_STANDARD_VALIDITY,
   needsStandardValidity,
@@ -41,20 +42,13 @@ export function sketchAnswer(
     ...breakOffSentence(statements, hints),
     ...(why ? readingLines(statements) : []),
   ];
-  const written = writtenGaps(sketch);
-  const rows = written
-    .slice(0, MAX_LISTED)
-    .map((it) => [`line ${it[0]!.at.line}`, it[0]!.ends.join(' ≈ '), filledLinksText(it)]);
-  const more = written.length > MAX_LISTED ? `  … and ${written.length - MAX_LISTED} more\n` : '';
   const conclusion = [result, ...meaning].join(' ');
   return {
     outcome: 'holds',
     text: (screen) =>
-      verdictHead(screen.style.warning('sketch'), file, screen) +
-      `${[result.slice(0, -1), ...meaning].join('\n')}\n\n` +
-      columns(rows, screen.style) +
-      more +
-      '\nRun "sameview expand" on the file to write out every link.\n',
+      headUnlessDraft(screen.style.warning('sketch'), file, screen) +
+      `${[result.slice(0, -1), ...meaning].join('\n')}\n` +
+      (hints === 'all' ? gapsText(sketch, screen.style) : ''),
     data: {
       verdict: 'sketch',
       file,
@@ -75,6 +69,17 @@ export function sketchAnswer(
     },
     findings: [{ source: file, verdict: 'sketch', conclusion }],
   };
+}
+
+/** Lists the gaps, with the number of links that each one needs. */
+function gapsText(sketch: Sketch, style: Style): string {
+  const written = writtenGaps(sketch);
+  const rows = written
+    .slice(0, MAX_LISTED)
+    .map((it) => [`line ${it[0]!.at.line}`, it[0]!.ends.join(' ≈ '), filledLinksText(it)]);
+  const more = written.length > MAX_LISTED ? `  … and ${written.length - MAX_LISTED} more\n` : '';
+  const remedy = 'Run "sameview expand" on the file to write out every link.';
+  return `\n${columns(rows, style)}${more}\n${remedy}\n`;
 }
 
 /** The verdict on a sketch in sentences: what it lacks, and what it would prove. */

@@ -17,6 +17,11 @@ const TEXTS = {
   'a proof': PROOF,
   'a proof with too few rounds': textbookProof({ n: 4, f: 2, rounds: 1 }),
   'a wrong proof': PROOF.replace('p proposes 1', 'q proposes 1'),
+  'a proof with an unused lemma': PROOF.replace(
+    'theorem:',
+    'lemma x(p) from round k:\n  from: nobody fails\n  to: nobody fails\n' +
+      '  x(p) from round k\n\ntheorem:',
+  ),
   windows: WINDOWS ? formatWindows(WINDOWS) : expect.unreachable(),
 };
 
@@ -33,12 +38,14 @@ const CASES = Object.entries(TEXTS).flatMap(([kind, text]) =>
 );
 
 test.each(CASES)('%s %s gets the errors and warnings of check', async (_kind, _how, text) => {
-  const { stdout } = await sameview('check - --reporter sarif', { stdin: text });
-  const results: { ruleId: string; level: string }[] = JSON.parse(stdout).runs[0].results;
-  const expected = results.map(({ ruleId, level }) => ({
-    code: ruleId,
-    severity: level === 'error' ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning,
-  }));
+  const { stdout } = await sameview('check - --json', { stdin: text });
+  const { diagnostics, warnings = [] } = JSON.parse(stdout);
+  const withSeverity = (found: { code: string }[], severity: number) =>
+    found.map(({ code }) => ({ code, severity }));
+  const expected = [
+    ...withSeverity(diagnostics, DiagnosticSeverity.Error),
+    ...withSeverity(warnings, DiagnosticSeverity.Warning),
+  ];
 
   for (const name of ['answer.chain', 'answer.proof', 'answer.txt']) {
     const editor = await Editor.open(name);

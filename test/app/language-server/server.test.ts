@@ -127,7 +127,8 @@ slowTest('applying the quick fixes for wrong witnesses makes every link valid', 
 
 test('a finished chain from all 1 to all 0 has no diagnostics', async () => {
   const editor = await Editor.open('answer.chain');
-  expect(await editor.write('sameview/chain 1\nn=2 f=0\n11 ~ 10 ~ 00\n')).toEqual([]);
+  const steps = 'α^{i+1} = β_0^i ~ β_1^i ~ β_2^i ~ α_2^i ~ α_1^i ~ α_0^i for i = 2, 1, 0';
+  expect(await editor.write(`sameview/chain 1\nn=3 f=1\n${steps}\n`)).toEqual([]);
   await editor.close();
 });
 

@@ -47,7 +47,9 @@ test('a generated chain is verified only if it has the rounds of the whole bound
   expect(await verify(generate({ n: 4, f: 2, rounds: 1 }))).toMatchObject({
     verdict: 'rejected',
     verified: false,
-    diagnostics: [{ code: 'claim.few-rounds', hint: expect.stringContaining('call check') }],
+    diagnostics: [
+      { code: 'claim.few-rounds', hint: expect.stringContaining('call check with rounds: 1') },
+    ],
   });
 });
 

@@ -37,7 +37,7 @@ test.each([
   const { stdout } = await sameview(['check', path]);
   const [, statement] = /Add "(.*?)"/.exec(stdout)!;
 
-  expect((await sameview(['check', path, '--fix', ...options])).exit).toBe(0);
+  expect((await sameview(['check', path, '--fix', ...options])).exit).toBe(Number(isAdded));
   expect(read(path)).toBe(isAdded ? `${unfinished}${statement}\n` : unfinished);
 });
 
@@ -66,7 +66,7 @@ law(
   const path = join(folder, 'a.chain');
   writeFileSync(path, saved(WRONG));
 
-  expect((await sameview(['check', path, '--fix'])).exit).toBe(0);
+  expect((await sameview(['check', path, '--fix', '--claim=similar'])).exit).toBe(0);
   expect(readFileSync(path)).toEqual(saved(FIXED));
 });
 
@@ -143,7 +143,7 @@ test('--fix --next adds one line in each run, until the proof is finished', asyn
     await sameview(['check', path, '--fix', '--next']);
     expect(read(path).slice(-ending.length)).toBe(ending);
   }
-  expect((await sameview(['verify', path])).exit).toBe(0);
+  expect((await sameview(['verify', path, '-f', '0'])).exit).toBe(0);
 });
 
 test('--fix leaves a file without a fix alone, and says so', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 
 const HEADER = 'sameview/chain 1\nn=3 f=1\n';
-const UNFINISHED = 'the proof is unfinished, because it has a gap';
+const UNFINISHED = 'unfinished: n=3, f=1: every link is valid, but the proof has a gap';
 
 describe('a gap', () => {
   test.each([

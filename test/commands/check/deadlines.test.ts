@@ -2,14 +2,18 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 
 test.each(['-n 4 -f 2', '-n 4..5 -f 2', '-n 4 -f 2 --why', '-'])(
-  'check %s leaves a deadline after the last round out of its verdict, and warns',
+  'check %s leaves a deadline after the last round out of its verdict, and fails without -r',
   async (options) => {
     const { stdout: stdin } = await sameview('generate -n 4 -f 2');
-    const { exit, stdout, stderr } = await sameview(`check ${options} --deadline 1,2,3`, { stdin });
-    expect(exit).toBe(0);
+    const line = `check ${options} --deadline 1,2,3`;
+    const { exit, stdout } = await sameview(line, { stdin });
+    expect(exit).toBe(1);
     expect(stdout).toContain('by round 1 without failures and by round 2 with 1 failure.');
     expect(stdout).not.toContain('round 3');
-    expect(stderr).toMatch(/warning: claim.late-deadline: .*-r 3/s);
+    expect(stdout).toMatch(/claim.late-deadline: .*-r 3.*add -r 2/s);
+
+    const waived = await sameview(`${line} -r 2`, { stdin });
+    expect([waived.exit, waived.stderr]).toEqual([0, expect.stringContaining('late-deadline')]);
   },
 );
 

@@ -12,19 +12,19 @@ test.each([
   ['n=4 f=2 rounds=1', '--claim bound', true],
   ['n=4 f=2 rounds=1', '-r 1', false],
   ['n=3 f=2 rounds=1', '', false],
-])('a proof for %s with "%s" warns about its rounds: %s', async (model, more, warns) => {
-  const { exit, stderr } = await sameview(`check - ${more}`, { stdin: chain(model, PROOF) });
-  expect([exit, /claim\.few-rounds.*-r 2/s.test(stderr)]).toEqual([0, warns]);
+])('a proof for %s with "%s" fails because of its rounds: %s', async (model, more, fails) => {
+  const { exit, stdout } = await sameview(`check - ${more}`, { stdin: chain(model, PROOF) });
+  expect([exit, /claim\.few-rounds.*-r 1/s.test(stdout)]).toEqual([Number(fails), fails]);
 });
 
-test('an error and another file’s warning both have paths from the workspace', async () => {
+test('a rejected and an unfinished file both have paths from the workspace', async () => {
   const folder = emptyFolder();
   writerIn(folder)('part.chain', chain('n=3 f=1', 'α^0 ~ α_1^0'));
   writerIn(folder)('wrong.chain', chain('n=3 f=1', 'α^0 ~ α^1'));
   const files = ['part.chain', 'wrong.chain'].map((it) => join(folder, it));
   const env = { GITHUB_WORKSPACE: dirname(folder) };
   const { stdout } = await sameview(['check', ...files, '--reporter', 'github'], { env });
-  expect(stdout).toContain(`::warning file=${basename(folder)}/part.chain,`);
+  expect(stdout).toContain(`::error file=${basename(folder)}/part.chain,`);
   expect(stdout).toContain(`::error file=${basename(folder)}/wrong.chain,`);
 });
 

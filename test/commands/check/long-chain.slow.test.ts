@@ -9,7 +9,7 @@ test.each([
   '-f 5 -r 3 --json',
   '-f 3 --json --values 3 --failures general-omission',
   '-f 4 --json --problem commit',
-  '-f 4 --json --deadline 1,2,3,3,9',
+  '-f 4 -r 4 --json --deadline 1,2,3,3,9',
 ])('check -n 12 %s gives the same answer with lemmas as link by link', async (options) => {
   const withLemmas = await sameview(`check -n 12 ${options}`);
   expect(withLemmas.stderr).toMatch(/proof with lemmas is checked instead.*--jobs/s);

@@ -8,7 +8,7 @@ const WRONG_LINK = 'n=4 f=2\n0000\n~ 0000 p0@2-p3\n~ 1111 p1@1\n~ 1111\n';
 
 describe('the open goals', () => {
   test.each([
-    ['check -', 0],
+    ['check -', 1],
     ['check - --claim bound', 1],
     ['verify -', 1],
   ])('%s shows them without the next line, and exits with %i', async (command, code) => {
@@ -30,22 +30,22 @@ describe('the open goals', () => {
     expect(next?.fix).toBeUndefined();
   });
 
-  test('replace the remarks on other problems and claims, but not the warning', async () => {
+  test('replace the remarks on other problems and claims, but not the hint', async () => {
     const { stdout: proof } = await sameview('generate -n 3 -f 1');
     const lines = proof.trimEnd().split('\n');
     const remark = /--problem|--claim|validity/;
 
     for (let end = lines.findIndex((line) => line.startsWith('~')); end < lines.length; end++) {
       const stdin = lines.slice(0, end).join('\n');
-      const { stdout, stderr } = await sameview('check -', { stdin });
+      const checked = await sameview('check -', { stdin });
+      const [stdout = '', hint] = checked.stdout.split(/(?= {2}hint: to )/);
       expect(stdout).toContain('Open goals');
-      expect(stderr).toContain('claim.unproven');
 
       const hasAllOnes = /^\S+ 111 /.test(lines[end - 1] ?? '');
       const remarks = stdout.split('\n').filter((line) => remark.test(line));
       const isProof = expect.stringContaining('proves the bound under standard validity');
       expect(remarks).toEqual(hasAllOnes ? [isProof] : []);
-      expect(stderr).not.toMatch(/--problem|--claim/);
+      expect(hint).toContain(hasAllOnes ? '--problem consensus' : '--claim similar');
     }
 
     const stdin = lines.slice(0, -1).join('\n');

@@ -15,7 +15,7 @@ test.each(['-n 4 -f 2', '-n 5 -f 3', '-n 7 -f 2 --link 400', '-n 5 -f 2 --strate
     expect(rows.length).toBeGreaterThan(1);
     for (const [i, row] of rows.entries()) {
       const { stdout } = await sameview(`check - ${line.slice(0, 9)}`, { stdin: row.join('\n') });
-      expect(stdout).toMatch(/^(sketch|accepted)/m);
+      expect(stdout).toMatch(/^(unfinished|accepted)/m);
       const next = rows[i + 1];
       const opened = row.findIndex((it) => it.endsWith('(opened below)'));
       if (next)

@@ -34,7 +34,7 @@ test('check --watch reruns when an editor saves by renaming', async () => {
   expect(output.stdout).toContain('rejected');
 
   renameSync(write('a.chain.new', VALID), path);
-  await expect.poll(() => output.stdout).toContain('accepted');
+  await expect.poll(() => output.stdout).toContain('unfinished');
 });
 
 test('check --watch notices a new proof in a folder', async () => {

@@ -182,17 +182,22 @@ slowTest.each(MODELS)(
     for (const format of formats) {
       const proofs = await wholeProofs(`${size} --format ${format}`, f);
       const hasLemmas = format.startsWith('proof');
+      const zeroRounds = hasLemmas ? '-r 0' : `${size} -r 0`;
       expect(proofs.length > 0 || hasLemmas).toBe(true);
 
       // If even f+1 rounds are not enough, no number is, and f rounds count as the whole bound.
       const required = Math.min(proofs.length - 1, f);
       for (const [rounds, stdin] of proofs.entries()) {
-        const verdicts = [(await sameview('verify -', { stdin })).exit];
+        // Even if it is the whole bound, a proof of 0 rounds has to be asked for.
+        const input = rounds === 0 ? `- ${zeroRounds}` : '-';
+        const verdicts = [(await sameview(`verify ${input}`, { stdin })).exit];
         // A proof with lemmas takes no --failures, and -f gives it the rounds of the whole bound.
         if (!hasLemmas) {
           verdicts.push((await sameview(`verify - ${size}`, { stdin })).exit);
         }
-        const { verified } = JSON.parse((await sameview('check - --json', { stdin })).stdout);
+        const { verified } = JSON.parse(
+          (await sameview(`check ${input} --json`, { stdin })).stdout,
+        );
         const isWhole = rounds >= required;
         expect([verified, ...verdicts], `${format}, ${rounds} rounds`).toEqual([
           isWhole,

@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { check } from '../../../src/app/library/check.js';
 import { drawCommands, exploreCommands } from '../../../src/app/playground/result/drawing.js';
 import { pipeline } from '../../app/cli/pipeline.js';
 import { sameview } from '../../app/cli/sameview.js';
@@ -12,14 +11,6 @@ shareScenarioWorker();
 
 const folder = sharedFolder();
 const UNFINISHED = 'sameview/chain 1\nn=3 f=1\n000\n~p1 000 p0@1-p2\n';
-
-test('the hint for an unfinished chain names verify, as a command or a function', async () => {
-  const { stderr } = await sameview('check -', { stdin: UNFINISHED });
-  expect(stderr).toContain('use "sameview verify" to make this an error');
-
-  const { warnings } = await check(UNFINISHED);
-  expect(warnings.map(({ hint }) => hint)).toEqual(['call verify to make this an error']);
-});
 
 test('an option that only check has is said to belong to check', async () => {
   const { stderr } = await sameview('verify - --allow-gaps', { stdin: UNFINISHED });

@@ -118,9 +118,9 @@ test.each([
 ])('whether the skipped text %j is another proof: %s', async (text, isProof) => {
   const stdin = `${text}\n${PROOF}`;
   const checked = await report('check -', stdin);
-  const notes = JSON.stringify(checked.notes ?? []);
-  expect([checked.exit, checked.warnings, checked.verified]).toEqual([0, undefined, !isProof]);
-  expect(notes.includes('another proof')).toBe(isProof);
+  expect([checked.exit, checked.verified]).toEqual([Number(isProof), !isProof]);
+  const { notes = [] } = await report('check - --claim similar', stdin);
+  expect(JSON.stringify(notes).includes('another proof')).toBe(isProof);
 
   const { exit, files } = await report('verify -', stdin);
   expect(exit).toBe(isProof ? 1 : 0);
@@ -199,7 +199,7 @@ posixTest.each([
 test('the result of check says whether it is verified, for all files and for each', async () => {
   const paths = [write('a.chain', PROOF), write('b.chain', await generated('-n 4 -f 2 -r 1'))];
   expect(await report(['check', ...paths])).toMatchObject({
-    exit: 0,
+    exit: 1,
     verified: false,
     files: [{ verified: true }, { verified: false }],
   });

@@ -297,7 +297,7 @@ slips('rejected', PAGE, 'rejected', REJECTED);
 
 test('every proof.* error code has a test case', () => {
   const codes = Object.keys({ ...INVALID, ...REJECTED });
-  const elsewhere = ['proof.after-let', 'proof.no-model', 'proof.too-large'];
+  const elsewhere = ['proof.after-let', 'proof.no-model', 'proof.too-large', 'proof.unused-lemma'];
   expect([...codesWithoutRow(/^proof\./, codes)].sort()).toEqual(elsewhere);
 });
 
@@ -353,7 +353,7 @@ slowTest('checking stops with proof.too-large at the limit of five million steps
   const page =
     'sameview/proof 1\ntheorem:\n  for each other a, lowest first:\n    for each other ' +
     `b, lowest first:\n${'      if 1 = 1:\n        do nothing\n'.repeat(5)}`;
-  expect(await sameview('check - -n 100 -f 98', { stdin: page })).toMatchObject({ exit: 0 });
+  expect((await sameview('check - -n 100 -f 98', { stdin: page })).stdout).toMatch(/^unfinished/);
   const { exit, stdout } = await sameview('check - -n 1000 -f 998', { stdin: page });
   expect({ exit, stdout }).toMatchObject({
     exit: 3,

@@ -164,7 +164,6 @@ test.each<[options: string, told: string]>([
   ['--shard 1/2', '--shard'],
   ['-n 3', '-n'],
   ['-f 1', '-f'],
-  ['-r 1', '-r'],
   ['--failures crash', '--failures'],
   ['--strategy short', '--strategy'],
   ['--resume', '--resume'],

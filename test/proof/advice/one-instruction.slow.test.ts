@@ -113,8 +113,8 @@ test.each([
 ])('the definition that is proposed for %s can be read', async (line, n) => {
   const { hint } = await firstError('check -', text(`n=${n} f=1`, line));
   const [, definition = ''] = /as in "(.*)"/.exec(hint) ?? [];
-  const { exit } = await sameview('check -', { stdin: text(`n=${n} f=1`, definition, line) });
-  expect(exit).toBe(0);
+  const { stdout } = await sameview('check -', { stdin: text(`n=${n} f=1`, definition, line) });
+  expect(stdout).toMatch(/^unfinished/);
 });
 
 test('a model line is proposed only if a proof exists for it', async () => {

@@ -214,10 +214,12 @@ test('an argument is a chain if it has a sign between executions and is no file'
 test('with several files or sizes, each verdict says what it is about', async () => {
   const files = { 'a.chain': 'f=1\nα^0 ≈ α^n', 'b.chain': 'f=1\nα^0 ~ α_1^0', 'c.chain': 'f=1\n?' };
   const { stdout } = await sameview('check a.chain b.chain c.chain -n 3', { files });
-  expect(stdout).toMatch(/^sketch: a\.chain: .*^accepted: b\.chain: .*^could not read c\.chain/ms);
+  expect(stdout).toMatch(
+    /^unfinished: a\.chain: .*^unfinished: b\.chain: .*^could not read c\.chain/ms,
+  );
   const sizes = await sameview('check a.chain -n 2..3', { files });
   expect([sizes.exit, sizes.stdout]).toEqual([
     1,
-    expect.stringMatching(/^rejected: a.chain, n=2: .*^sketch: a.chain, n=3: /ms),
+    expect.stringMatching(/^rejected: a.chain, n=2: .*^unfinished: a.chain, n=3: /ms),
   ]);
 });

@@ -92,7 +92,7 @@ test('a ρ that ends a wrapped line right after the sign is a witness', async ()
 slowTest('a verdict does not say that an undecided statement holds', async () => {
   const stdin = 'n=7 f=3 rounds=4 failures=general-omission\nα^0 ≈ α^1\nα^i ~ α^i p0!r:p1\n';
   expect((await sameview('check -', { stdin })).stdout).toMatch(
-    /^accepted: no statement was found/,
+    /^unfinished: no statement was found/,
   );
   expect((await sameview('check - --to α^n', { stdin })).stdout).toContain(
     'no statement was found',

@@ -42,14 +42,14 @@ describe('the reading of a statement', () => {
 
   test('needs no note on r with one round', async () => {
     const words = await wordsOf('-n 4 -f 1', 'X^r := 0000 p0@r\nX^r ~ X^r');
-    expect(words).toMatch(/^accepted/);
+    expect(words).toMatch(/^unfinished/);
     expect(words).not.toContain('number of');
   });
 });
 
 test('true lemmas that form no chain are reported as statements that hold', async () => {
   const words = await wordsOf('', OWN.replace(/\nC_\{k-1\}.*/, ''));
-  expect(words).toMatch(/^accepted: every statement holds/);
+  expect(words).toMatch(/^unfinished: every statement holds/);
 });
 
 test('the missing link has the indices of the lemma that would give it', async () => {
@@ -72,7 +72,7 @@ test.each([
     const links = deleted.split(' ≈ ').filter((it) => it.includes('~'));
     const own = [...lines.filter((it) => !statements.includes(it)), ...links];
     const { stdout } = await check('', [...own, `${from} ~ … ~ ${to}`].join('\n\n'));
-    expect(stdout, `${deleted}: ${words}`).toMatch(/^accepted/);
+    expect(stdout, `${deleted}: ${words}`).toMatch(/^unfinished: every statement holds/);
   }
 });
 

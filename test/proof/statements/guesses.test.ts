@@ -57,7 +57,7 @@ slowTest('a guess is shown in the output, the JSON and the editor', async () => 
   const stdin = `sameview/chain 1\nn=4 f=1\n${BORROWING}\n`;
   const assumed = expect.stringContaining('the clause on line 4 was applied');
   const { exit, stdout, stderr } = await sameview('check -', { stdin });
-  expect([exit, stderr]).toEqual([0, assumed]);
+  expect([exit, stderr]).toEqual([1, assumed]);
   expect(stdout).not.toContain('every statement holds');
   const json = JSON.parse((await sameview('check - --reporter json', { stdin })).stdout);
   expect(json.notes).toMatchObject([{ at: { line: 3 }, guess: { assumed } }]);

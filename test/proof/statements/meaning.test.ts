@@ -82,13 +82,14 @@ describe('an ellipsis over a family', () => {
 
   test('is a gap if two members are not linked, and a note names them', async () => {
     const { stdout, stderr } = await check('-n 3 -f 1', 'α^0 ~ … ~ α^n');
-    expect(stdout).toMatch(/^sketch/);
+    expect(stdout).toMatch(/^unfinished: .* 1 gap/);
     expect(stderr).toContain('because α^0 and α^1 are not linked');
   });
 
   test('needs witnesses if they are required, unless gaps are allowed', async () => {
     const exitWith = async (options: string) =>
-      (await check(`-n 4 -f 1 --require-witnesses ${options}`, 'α_0^0 ~ … ~ α_2^0')).exit;
+      (await check(`-n 4 -f 1 --claim similar --require-witnesses ${options}`, 'α_0^0 ~ … ~ α_2^0'))
+        .exit;
     expect([await exitWith(''), await exitWith('--allow-gaps')]).toEqual([1, 0]);
   });
 });
@@ -102,7 +103,7 @@ describe('a ≈ that cannot be decided', () => {
 
   test('gets a note otherwise', async () => {
     const text = lines(model, 'α^0 ≈ α^1', 'α^i ~ α^i p0!r:p1');
-    const { exit, stdout, stderr } = await check('', text);
+    const { exit, stdout, stderr } = await check('--claim similar --allow-gaps', text);
     expect(exit).toBe(0);
     expect(stdout + stderr).toContain('this ≈ cannot be decided, but the chain does not need it');
   });
@@ -141,7 +142,7 @@ describe('check', () => {
     const text = lines('n=3 f=1', ALPHAS, BETAS, `${FLIP} for i ≠ 1`);
     const sentence = /as far as α_2\^1; α_2\^1 ~ β_2\^1 would be line 4 for i=1, but .* the clause/;
     const [plain, strict] = [await check('', text), await check('--claim bound', text)];
-    expect([plain.exit, strict.exit]).toEqual([0, 1]);
+    expect([plain.exit, strict.exit]).toEqual([1, 1]);
     for (const { stdout, stderr } of [plain, strict])
       expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(sentence);
   });
@@ -200,7 +201,8 @@ slowTest.each([
   const stdin = lines(model, ...body);
   expect(await outcomeOf(stdin)).toMatch(/^proof/);
   const { stdout } = await sameview('expand -', { stdin });
-  expect(await check('--claim bound', stdout)).toMatchObject({ exit: 0, stderr: '' });
+  const rounds = /rounds=(\d+)/.exec(stdout)?.[1];
+  expect(await check(`--claim bound -r ${rounds}`, stdout)).toMatchObject({ exit: 0, stderr: '' });
 });
 
 describe('the library', () => {

@@ -46,14 +46,14 @@ test.each(['', '--claim bound'])('check %s names the statement with variables', 
 
 test.each(['', '--claim bound'])('check %s --hints few names no statement', async (options) => {
   const words = await wordsOf(`${options} --hints few`, ALPHA_HALF);
-  expect(words).toMatch(/accepted|rejected/);
+  expect(words).toMatch(/unfinished: /);
   expect(words).not.toContain('β_j^i');
 });
 
 test('no statement is suggested if only one link is missing', async () => {
   const flips = [0, 2].map((i) => `α_2^${i} ~ β_2^${i}`);
   const draft = ['n=3 f=1', 'α_j^i ~ α_{j+1}^i', 'β_j^i ~ β_{j+1}^i', ...flips].join('\n');
-  expect(await wordsOf('--claim bound', draft)).toMatch(/no statement gives α_2\^1 ~ β_2\^1 rej/);
+  expect(await wordsOf('--claim bound', draft)).toMatch(/no statement gives α_2\^1 ~ β_2\^1 unf/);
 });
 
 test.each([

@@ -28,7 +28,9 @@ export function rethrow(error: unknown): never {
 
 /** A quotation is a command line or the user's text. */
 function translated(words: string): string {
-  const withCalls = words.replace(/\buse "sameview (check|verify)"/g, 'call $1');
+  const withCalls = words
+    .replace(/\buse "sameview (check|verify)"/g, 'call $1')
+    .replace(/\buse "sameview check (-r \d+)"/g, 'call check with $1');
   const parts = withCalls.split(/("[^"]*"|sameview [a-z]+ .*)/);
   return parts.map((it, i) => (i % 2 === 0 ? it.replace(FLAG, property) : it)).join('');
 }

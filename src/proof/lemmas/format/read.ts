@@ -1,6 +1,7 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
 import { GrowingBuffer } from '../../../support/input/bytes.js';
+import { openWithoutConflict } from '../../../support/input/conflict.js';
 import {
   type Diagnostic,
   diagnosticOf,
@@ -40,11 +41,13 @@ export interface UnreadProof extends Invalid {
 }
 
 /** Like `readProof`, but it also keeps a text that has an error. */
-export function readProofDraft(chunks: TextSource): Promise<ReadProof | UnreadProof> {
-  return read<ReadProof | UnreadProof>(chunks, async ({ isJson, reading }) =>
-    isJson
-      ? new WholeReader(MAX_BYTES, (await import('#proof-json')).readJson)
-      : textReader(reading),
+export async function readProofDraft(chunks: TextSource): Promise<ReadProof | UnreadProof> {
+  return read<ReadProof | UnreadProof>(
+    await openWithoutConflict(chunks),
+    async ({ isJson, reading }) =>
+      isJson
+        ? new WholeReader(MAX_BYTES, (await import('#proof-json')).readJson)
+        : textReader(reading),
   );
 }
 

@@ -22,7 +22,7 @@ posixTest('check FOLDER checks each proof once, outside hidden folders and packa
 });
 
 test.each([
-  ['a.chain', `# expect: rejected\n${CHAIN}`, 0, 'sameview scenarios'],
+  ['a.chain', `# expect: rejected\n${CHAIN}`, 1, 'sameview scenarios'],
   ['a.json', '{ "format": "sameview/scenario", "version": 1 }', 2, 'sameview scenarios'],
   ['a.txt', CHAIN, 2, 'there is no .chain or .proof file'],
 ])('check FOLDER with only %s says what to do', async (path, text, exit, words) => {

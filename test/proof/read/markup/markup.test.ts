@@ -56,7 +56,7 @@ test.each([
 
 test('a table’s header may contain words that spell a sign elsewhere', async () => {
   const stdin = `${HEADER}| no | approx | execution |\n|---|---|---|\n| 0 | | 0000 |\n`;
-  expect((await sameview('check -', { stdin })).exit).toBe(0);
+  expect((await sameview('check - --claim similar', { stdin })).exit).toBe(0);
 });
 
 slowTest.each([

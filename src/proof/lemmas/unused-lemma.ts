@@ -1,0 +1,40 @@
+import type { Statement } from '../../kernel/proof/proof.js';
+import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
+import { quote } from '../../support/text/json.js';
+import type { ReadProof } from './format/result.js';
+
+/**
+ * Returns the error for the first lemma that the theorem does not use, not even through other
+ * lemmas. The kernel checks only the cases that the theorem reaches, so such a lemma may be false.
+ */
+export function unusedLemma({ proof, at }: ReadProof): Diagnostic | undefined {
+  const used = new Set(lemmasIn(proof.theorem));
+  // A loop over a set also visits what is added on the way.
+  for (const index of used) {
+    for (const next of lemmasIn(proof.lemmas[index]?.body ?? [])) {
+      used.add(next);
+    }
+  }
+
+  const index = proof.lemmas.findIndex((_, i) => !used.has(i));
+  const lemma = proof.lemmas[index];
+  if (lemma === undefined) {
+    return undefined;
+  }
+  const message = `the theorem never uses the lemma ${quote(lemma.name)}, so it was not checked`;
+  const hint = 'use the lemma in the theorem or in a lemma that the theorem uses, or delete it';
+  return diagnosticOf('proof.unused-lemma', at(['lemmas', index]), message, hint);
+}
+
+/** The indices of the lemmas that a block uses, in any branch. */
+function lemmasIn(block: readonly Statement<number>[]): readonly number[] {
+  return block.flatMap((statement) => {
+    if (statement.kind === 'use') {
+      return statement.lemma;
+    }
+    if (statement.kind === 'if') {
+      return lemmasIn([...statement.then, ...statement.otherwise]);
+    }
+    return 'body' in statement ? lemmasIn(statement.body) : [];
+  });
+}
