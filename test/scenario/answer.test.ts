@@ -27,10 +27,9 @@ function answerFor(
     broken,
     unchecked: [],
     skipped: [],
-    notes: [],
     warnings,
   };
-  return scenariosAnswer({ search, replayed, overlooked: [] }, { timeout: 1, ...options });
+  return scenariosAnswer({ search, replayed }, { timeout: 1, ...options });
 }
 
 test.each([
@@ -43,7 +42,7 @@ test.each([
   ['1 of 2 scenarios failed', 'fails', [failed, updated], { update: true }],
   ['all as expected: 1 scenario, with 1 warning', 'holds', [passed], { warnings }],
   [
-    'failed because of --strict: 1 scenario, with 1 warning',
+    'failed because of warnings: 1 scenario, with 1 warning',
     'fails',
     [passed],
     { warnings, strict: true },

@@ -66,7 +66,7 @@ test('a scenario with another name is replayed, unless one takes it as input', a
 test('a named proof must be a scenario, even if its folder is named too', async () => {
   write('scenario.json', MINIMAL);
   const proof = write('plain.chain', 'n=3 f=1\n000\n');
-  expect((await sameview(['scenarios', folder])).exit).toBe(0);
+  expect((await sameview(['scenarios', folder, '--no-forbid-unchecked'])).exit).toBe(0);
 
   const { exit, stdout } = await sameview(['scenarios', folder, proof]);
   expect(exit).toBe(1);
@@ -86,7 +86,7 @@ test('a scenario without an exit code expects 0', async () => {
 });
 
 test.each([
-  ['check -n 3 -f 1', true],
+  ['check -n 3 -f 1 --strategy textbook', true],
   ['check -n 3 -f 1 -', false],
   ['check mine.chain', true],
   ['check', false],
@@ -94,8 +94,8 @@ test.each([
 ])('a pipeline that ends in "%s" gets a warning: %s', async (command, isNoted) => {
   write('mine.chain', 'n=3 f=1\n000 ~ 000 p0@1-p2\n');
   write('scenario.json', { run: `generate -n 3 -f 1 | ${command}`, expect: {} });
-  const { exit, stderr } = await sameview(['scenarios', folder]);
-  expect([exit, stderr.includes('does not read the output')]).toEqual([0, isNoted]);
+  const { exit, stderr } = await sameview(['scenarios', folder, '--no-forbid-unchecked']);
+  expect([exit, stderr.includes('does not read the output')]).toEqual([Number(isNoted), isNoted]);
 });
 
 test('check points to scenarios if it is given their folder', async () => {
@@ -134,6 +134,32 @@ describe('a bundled group', () => {
   test('gives way to a folder of that name that holds a scenario', () => {
     write('slides/mine/scenario.json', MINIMAL);
     expect(listed()).toBe('slides/mine  check -n 3 -f 1\n');
+  });
+
+  test('gives way to a folder of that name that holds a proof', () => {
+    write('similarity/mine.chain', 'n=3 f=1\n000\n');
+    expect(scenarios('similarity')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('mine.chain'),
+    });
+  });
+
+  test.each(['checks/a/scenario.json', 'scenarios/a.json', 'a.json'])(
+    'is not replayed without an argument if there is %s',
+    (path) => {
+      write('elsewhere/scenario.json', MINIMAL);
+      write(path, { ...DECLARED, expect: { exit: 1 } });
+      expect(scenarios().stdout).toContain('1 of 1 scenario failed');
+      expect(scenarios('--update').status).toBe(0);
+    },
+  );
+
+  test('is listed without an argument next to a proof that is no scenario', () => {
+    write('mine.chain', 'n=3 f=1\n000\n');
+    expect(scenarios('--list')).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('(slides)'),
+    });
   });
 });
 

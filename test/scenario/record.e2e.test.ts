@@ -79,7 +79,8 @@ test('--update records a new result, and keeps what was written by hand', async 
   Object.assign(byHand.expect, { stdout: ['proof.chain'], json: { links: 15 } });
   edit('checks/a/scenario.json', () => JSON.stringify(byHand));
   edit('proof.chain', breakLink);
-  const { exit, text } = await run('scenarios checks --update');
+  expect((await run('scenarios checks --update')).text).toContain('Nothing was updated');
+  const { exit, text } = await run('scenarios checks --update --no-strict');
   expect([exit, text]).toEqual([0, expect.stringContaining('"rejected", was "accepted"')]);
   expect(text).toContain('no longer requires a proof');
   expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });

@@ -48,7 +48,7 @@ test.each(Object.entries(PROOFS))(
       const human = await sameview('check -', { stdin });
       const library = await check(stdin);
       const complaints: Record<string, boolean> = {
-        human: human.exit !== 0 || human.stderr.includes('"sameview verify"'),
+        human: human.exit !== 0,
         library: library.warnings.length + library.diagnostics.length > 0,
         editor: (await diagnose(stdin, 'chain', new AbortController().signal)).length > 0,
       };
@@ -57,7 +57,7 @@ test.each(Object.entries(PROOFS))(
           (await sameview(`check - --reporter ${reporter}`, { stdin })).stdout,
         );
       for (const kind of ['minimal', 'recorded'])
-        complaints[kind] = (await replay(`${name}/${kind}`, '--strict')).exit === 1;
+        complaints[kind] = (await replay(`${name}/${kind}`)).exit === 1;
       expect(
         Object.keys(complaints).filter((it) => complaints[it] === isProof),
         stdin,
@@ -76,12 +76,12 @@ test.each([
   ['-n 3..5', true],
   ['--claim similar', false],
   ['--to α_1^0', false],
-])('with the options "%s", an unfinished proof is yellow and warns: %s', async (options, warns) => {
-  const { exit, stdout, stderr } = await sameview(`check '${HALF}' ${options}`, {
+])('with the options "%s", an unfinished proof is yellow and fails: %s', async (options, fails) => {
+  const { exit, stdout } = await sameview(`check '${HALF}' ${options}`, {
     env: { FORCE_COLOR: '1' },
   });
-  expect([exit, stderr.includes('claim.unproven')]).toEqual([0, warns]);
-  expect(stdout).toContain(warns ? '\x1b[33m' : '\x1b[32m');
+  expect([exit, stdout.includes('unfinished')]).toEqual([Number(fails), fails]);
+  expect(stdout).toContain(fails ? '\x1b[33m' : '\x1b[32m');
 });
 
 test.each([
@@ -95,13 +95,13 @@ test.each([
     { json: { files: [{ claim: 'similar' }, {}] } },
     ['claim.unproven'],
   ],
-  ['generate -n 3 -f 1 | check -n 3 -f 1', {}, ['scenario.pipeline']],
+  ['generate -n 3 -f 1 | draw -n 3 -f 1', {}, ['scenario.pipeline']],
 ])('"%s" with the expectation %j passes with the warnings %j', async (run, expected, codes) => {
   scenario('one', run, expected);
-  const { exit, stdout } = await replay('one', '--json');
+  const { exit, stdout } = await replay('one', '--json', '--no-strict');
   const { warnings = [] } = JSON.parse(stdout);
   expect([exit, warnings.map((it: Warning) => it.code)]).toEqual([0, codes]);
-  expect((await replay('one', '--strict')).exit).toBe(codes.length);
+  expect((await replay('one')).exit).toBe(codes.length);
 });
 
 test.each(['', '-n 3..4', '../../whole.chain'])(
@@ -109,15 +109,15 @@ test.each(['', '-n 3..4', '../../whole.chain'])(
   async (rest) => {
     write('update/b/p.chain', PROOFS.readme);
     const manifest = scenario('update/b', `check p.chain ${rest}`);
-    expect((await replay('update/b', '--update', '--strict')).exit).toBe(0);
+    expect((await replay('update/b', '--update')).exit).toBe(0);
     const paths = [scenario('update/a', 'check -n 3 -f 1'), manifest];
     const contents = () => paths.map((it) => readFileSync(it, 'utf8'));
     const before = contents();
     write('update/b/p.chain', `${PROOFS.readme}α^0 ~ α^1\n`);
     const stderr = expect.stringContaining('scenario.lost-proof');
-    expect(await replay('update', '--update', '--strict')).toMatchObject({ exit: 1, stderr });
+    expect(await replay('update', '--update')).toMatchObject({ exit: 1, stderr });
     expect(contents()).toEqual(before);
-    expect(await replay('update', '--update')).toMatchObject({ exit: 0, stderr });
+    expect(await replay('update', '--update', '--no-strict')).toMatchObject({ exit: 0, stderr });
     expect((await replay('update/b')).stdout).toContain('[expects a rejection]');
   },
 );
@@ -127,7 +127,7 @@ test('a warning about a skipped file cancels a strict update too', async () => {
   write('skipped/other.json', JSON.stringify({ run: 'check -n 3 -f 1', expect: {} }));
   const before = readFileSync(manifest, 'utf8');
 
-  const { exit, stderr } = await replay('skipped', '--update', '--strict');
+  const { exit, stderr } = await replay('skipped', '--update');
   expect(exit).toBe(1);
   expect(stderr).toContain('scenario.skipped');
   expect(readFileSync(manifest, 'utf8')).toBe(before);
@@ -135,7 +135,7 @@ test('a warning about a skipped file cancels a strict update too', async () => {
 
 test('a fresh recording expects the warning about its own late deadline', async () => {
   await sameview(`new scenario ${folder}/late -- check -n 4 -f 2 --deadline 1,2,3`);
-  expect((await replay('late', '--strict')).exit).toBe(0);
+  expect((await replay('late')).exit).toBe(0);
 });
 
 test('a required start asks for less only if no proof can start there', async () => {
