@@ -14,11 +14,11 @@ inputs:
     description: With verify, the failure model, as for --failures
     default: ""
   scenarios:
-    description: A folder of scenarios to replay with --strict, instead of grading
+    description: A folder of scenarios to replay, instead of grading
     default: ""
   forbid-unchecked:
-    description: With scenarios, set to true to fail if a proof or an expectation is not checked
-    default: "false"
+    description: With scenarios, set to false to pass even if a proof or an expectation is not checked
+    default: "true"
   assignment:
     description: The assignment file (see "sameview schema assignment")
     default: homework.json
@@ -45,7 +45,7 @@ runs:
       shell: bash
       working-directory: ${{ github.action_path }}
       run: test -d dist || { npm ci --ignore-scripts --no-audit --no-fund && npm run build -- code pages; }
-    - name: Warn about inputs without effect
+    - name: Reject inputs without effect
       shell: bash
       env:
         PROOFS: ${{ inputs.verify }}
@@ -65,13 +65,13 @@ runs:
       shell: bash
       env:
         SCENARIOS: ${{ inputs.scenarios }}
-        FORBID_UNCHECKED: ${{ inputs.forbid-unchecked == 'true' && '--forbid-unchecked' || '' }}
+        ALLOW_UNCHECKED: ${{ inputs.forbid-unchecked == 'false' && '--no-forbid-unchecked' || '' }}
         TRUST: ${{ inputs.trust == 'true' && '--trust' || '' }}
       run: |
         # A bare word could be the name of bundled scenarios.
         [[ $SCENARIOS == /* || $SCENARIOS == ?:* ]] || SCENARIOS=./$SCENARIOS
-        node "$GITHUB_ACTION_PATH/bin/sameview.js" scenarios "$SCENARIOS" --strict \
-          ${FORBID_UNCHECKED:+--forbid-unchecked} ${TRUST:+--trust} --reporter github
+        node "$GITHUB_ACTION_PATH/bin/sameview.js" scenarios "$SCENARIOS" \
+          ${ALLOW_UNCHECKED:+--no-forbid-unchecked} ${TRUST:+--trust} --reporter github
     - name: Verify the proofs
       if: inputs.verify != ''
       shell: bash

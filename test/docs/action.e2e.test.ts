@@ -116,13 +116,13 @@ n=4 f=1
 `;
 
 test.each([
-  ['', 0, 'notice'],
-  ['--forbid-unchecked', 1, 'error'],
-])('the GitHub Action annotates an unchecked proof (%s)', (FORBID_UNCHECKED, status, level) => {
+  ['--no-forbid-unchecked', 0, 'notice'],
+  ['', 1, 'error'],
+])('the GitHub Action annotates an unchecked proof (%s)', (ALLOW_UNCHECKED, status, level) => {
   const write = writerIn(folder);
   write('mixed/checked.chain', `# expect: accepted\n${PROOF}`);
   write('mixed/new.chain', PROOF);
-  expect(runStep(0, { SCENARIOS: 'mixed', FORBID_UNCHECKED })).toMatchObject({
+  expect(runStep(0, { SCENARIOS: 'mixed', ALLOW_UNCHECKED })).toMatchObject({
     status,
     stdout: expect.stringContaining(`::${level} file=mixed/new.chain`),
   });
@@ -144,10 +144,10 @@ test.each([
   expect(result.status).toBe(status);
 });
 
-/** The warnings of the step that checks the inputs, which has the defaults of action.yml. */
-function inputWarnings(inputs: Record<string, string>): readonly string[] {
+/** The inputs that are rejected by the step that checks them, which has the defaults of action.yml. */
+function rejectedInputs(inputs: Record<string, string>): readonly string[] {
   const action = readFileSync(join(ROOT, 'action.yml'), 'utf8');
-  const [step = ''] = /name: Warn about inputs.*?run: .*?\n/s.exec(action) ?? [];
+  const [step = ''] = /name: Reject inputs.*?run: .*?\n/s.exec(action) ?? [];
   const variables = [...step.matchAll(/(\w+): \$\{\{ inputs\.([\w-]+) \}\}/g)];
   const defaults = [...action.matchAll(/^ {2}"?([\w-]+)"?:\n.*\n {4}default: "?(.*?)"?$/gm)];
   expect(variables.map((it) => it[2]).sort()).toEqual(defaults.map((it) => it[1]).sort());
@@ -158,8 +158,8 @@ function inputWarnings(inputs: Record<string, string>): readonly string[] {
     encoding: 'utf8',
     env: { PATH: process.env['PATH'], GITHUB_ACTION_PATH: ROOT, ...env },
   });
-  expect(status).toBe(0);
-  return [...stdout.matchAll(/^::warning::The input "(.*?)"/gm)].map((it) => it[1] ?? '');
+  expect(status).toBe(stdout === '' ? 0 : 2);
+  return [...stdout.matchAll(/^::error::The input "(.*?)"/gm)].map((it) => it[1] ?? '');
 }
 
 test.each([
@@ -171,8 +171,8 @@ test.each([
     { verify: 'a', assignment: 'b.json', hints: 'few', trust: 'true' },
     ['assignment', 'hints', 'trust'],
   ],
-  [{ failures: 'byzantine', 'forbid-unchecked': 'true' }, ['failures', 'forbid-unchecked']],
+  [{ failures: 'byzantine', 'forbid-unchecked': 'false' }, ['failures', 'forbid-unchecked']],
   [{ scenarios: 'a', 'forbid-unchecked': 'yes' }, ['forbid-unchecked']],
-])('with the inputs %j, the GitHub Action warns about %j', (inputs, names) => {
-  expect(inputWarnings(inputs)).toEqual(names);
+])('with the inputs %j, the GitHub Action rejects %j', (inputs, names) => {
+  expect(rejectedInputs(inputs)).toEqual(names);
 });

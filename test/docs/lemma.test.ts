@@ -33,7 +33,9 @@ test('with at most k−1 earlier crashes, a process can be silenced from round k
     fc.asyncProperty(
       instances(1, (k) => fc.nat(k - 1)),
       async (stdin) => {
-        expect(await sameview('check -', { stdin })).toMatchObject({ exit: 0 });
+        expect(await sameview('check - --claim similar --allow-gaps', { stdin })).toMatchObject({
+          exit: 0,
+        });
       },
     ),
     { numRuns: 40, endOnFailure: true },

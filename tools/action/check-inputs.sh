@@ -1,17 +1,22 @@
 #!/usr/bin/env bash
-# Warns about each input of the Action that has no effect. action.yml puts them in the environment.
+# Fails for each input of the Action that has no effect. action.yml puts them in the environment.
 set -euo pipefail
 # GitHub's expressions ignore case too.
 shopt -s nocasematch
 
-# warn INPUT REASON
-warn() { echo "::warning::The input \"$1\" $2."; }
+status=0
+
+# reject INPUT REASON
+reject() {
+  echo "::error::The input \"$1\" $2."
+  status=2
+}
 
 # unused INPUT VALUE DEFAULT CONDITION: for an input that no step of this run uses.
-unused() { [[ $2 == "$3" ]] || warn "$1" "has no effect $4"; }
+unused() { [[ $2 == "$3" ]] || reject "$1" "has no effect $4"; }
 
 # flag INPUT VALUE
-flag() { [[ $2 == true || $2 == false ]] || warn "$1" 'is neither true nor false, so it is off'; }
+flag() { [[ $2 == true || $2 == false ]] || reject "$1" 'is neither true nor false'; }
 
 if [[ -z $PROOFS ]]; then
   unused n "$PROCESSES" '' 'without "verify"'
@@ -20,7 +25,7 @@ if [[ -z $PROOFS ]]; then
 fi
 
 if [[ -z $SCENARIOS ]]; then
-  unused forbid-unchecked "$FORBID_UNCHECKED" false 'without "scenarios"'
+  unused forbid-unchecked "$FORBID_UNCHECKED" true 'without "scenarios"'
 else
   flag forbid-unchecked "$FORBID_UNCHECKED"
 fi
@@ -40,3 +45,5 @@ if [[ -n $PROOFS && -z $SCENARIOS ]]; then
 else
   flag trust "$TRUST"
 fi
+
+exit "$status"

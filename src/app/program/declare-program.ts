@@ -64,8 +64,7 @@ export function withDescendants(command: CommandUnknownOpts): readonly CommandUn
   return [command, ...command.commands.flatMap(withDescendants)];
 }
 
-const STRICT_CHECK =
-  'forbid lenient syntax and gaps; to fail on an unfinished proof, use "sameview verify"';
+const STRICT_CHECK = 'forbid lenient syntax, and gaps even in a chain in quotes';
 
 /** Adds the options that follow from a command's own. No command has to handle them itself. */
 function addSharedOptions(command: Command): void {

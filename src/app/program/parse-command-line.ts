@@ -4,7 +4,7 @@ import type { CommandHost } from '../../commands/framework/host/host.js';
 import { versionText } from '../../commands/framework/host/version.js';
 import { commandsToLoad, declareProgram, withDescendants } from './declare-program.js';
 import { useShortHelp } from './help/help.js';
-import { watchOptions } from './repeated-options.js';
+import { guardOptionValues } from './option-values.js';
 import type { ParsedAction } from './run-action.js';
 import type { UsageContext } from './usage/suggestion.js';
 
@@ -30,18 +30,18 @@ export async function parseCommandLine(
     async (...parsed) => {
       // Commander passes the command after its arguments and options.
       const command = parsed.at(-1) as CommandUnknownOpts;
-      action = { command, result, occurrences, run: () => reply(...parsed) };
+      action = { command, result, run: () => reply(...parsed) };
     };
   await declareProgram(program, commandsToLoad(argv), hostCommands, (declare, command) =>
     declare(command, context, toAction),
   );
-  const occurrences = watchOptions(withDescendants(program));
   if (argv.includes('-h')) {
     useShortHelp(program, context.manual?.());
   }
 
   let culprit: CommandUnknownOpts = program.commands.find((it) => it.name() === argv[0]) ?? program;
   for (const command of withDescendants(program)) {
+    guardOptionValues(command, { argv, shell: context.shell });
     command.exitOverride((error) => {
       culprit = command;
       throw error;

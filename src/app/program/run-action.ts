@@ -12,7 +12,6 @@ import { checkExtension, formatIn } from '../../commands/options/output.js';
 import type { Answer } from '../../report/answer.js';
 import { once } from '../../support/collections/lazy.js';
 import type { ProgramContext } from './context.js';
-import { type OptionOccurrence, repeatedOptionNotes } from './repeated-options.js';
 
 /** What a command line has to write. The attachments, such as a figure, are written first. */
 export interface Answers {
@@ -25,8 +24,6 @@ export interface ParsedAction {
   readonly command: CommandUnknownOpts;
   /** Selects the facts that a scenario records. */
   readonly result: ResultOf;
-  /** Every value that the command line gives to an option which keeps only the last. */
-  readonly occurrences: readonly OptionOccurrence[];
   readonly run: () => Reply | Promise<Reply>;
 }
 
@@ -35,11 +32,7 @@ export interface ParsedAction {
  * @throws CommandError
  */
 export async function runAction(context: ProgramContext, action: ParsedAction): Promise<Answers> {
-  const { command, result, occurrences } = action;
-  for (const note of repeatedOptionNotes(occurrences, context.shell)) {
-    await context.note(note);
-  }
-
+  const { command, result } = action;
   const rules = await checkOptions(command, context.files);
   context.setOptionRules(rules);
   await checkExtension(context, command);

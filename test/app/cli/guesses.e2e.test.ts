@@ -131,7 +131,7 @@ test.each([
 });
 
 test.each([
-  ['chain', 'mine.chain', 0, /^accepted: 2 links/],
+  ['chain', 'mine.chain', 1, /^unfinished: 2 links/],
   ['run', 'sample.run', 0, /^$/],
   ['story', 'sample.json', 0, /^$/],
   ['typescript', 'other.ts', 0, /^proven/],

@@ -189,7 +189,8 @@ test('the notation summary fits one screen, and its chain and failures are valid
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const [chain = ''] = /^ {2}sameview\/chain 1\n(?: {2}.*\n)+/m.exec(stdout) ?? [];
-  expect((await sameview('check -', { stdin: chain.replace(/^ {2}/gm, '') })).exit).toBe(0);
+  const stdin = chain.replace(/^ {2}/gm, '');
+  expect((await sameview('check - --claim similar --allow-gaps', { stdin })).exit).toBe(0);
   const failures = stdout.match(/(?<=^ {2})p0\S+/gm) ?? [];
   expect(failures).toHaveLength(9);
   const run = ['run', 'own-value', '-f', '1', '-r', '2', '--failures', 'byzantine'];

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, cpSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
@@ -24,7 +24,11 @@ beforeEach(() => {
 function check(cacheParent: string = temporary) {
   const words = [join(folder, 'bin/sameview.js'), 'check', '-n', '3', '-f', '1'];
   const env = { TMPDIR: cacheParent, TEMP: cacheParent };
-  return spawnSync(process.execPath, words, { encoding: 'utf8', env });
+  return spawnSync(process.execPath, words, {
+    encoding: 'utf8',
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
 }
 
 const ACCEPTED = {
@@ -55,33 +59,22 @@ test('a compile cache that cannot be created does not change the result', () => 
   expect(check(join(folder, 'package.json'))).toMatchObject(ACCEPTED);
 });
 
-test('the script and bytecode that version 1.2.0 left in dist/ are ignored', () => {
-  for (const file of ['check.cjs', 'check.cjs.cache'])
-    writerIn(folder)(`dist/app/cli/${file}`, 'process.abort()');
-  expect(check()).toMatchObject(ACCEPTED);
-});
-
 test.each([
   ['{"version":"1.0.0"}', 'it is of version 1.0.0'],
   ['{}', 'it is of an earlier version'],
-])('a build with the record %s still runs, and says how to rebuild', (record, words) => {
+])('a build with the record %s does not run, and says how to rebuild', (record, words) => {
   writerIn(folder)('dist/build.json', record);
   const stderr = expect.stringMatching(`out of date: ${words}.*\n.*"npm ci".*"npm run build"`);
-  expect(check()).toMatchObject({ ...ACCEPTED, stderr });
+  expect(check()).toMatchObject({ status: 2, stdout: '', stderr });
 });
 
-test('--version gives the version that was built', () => {
-  writerIn(folder)('dist/build.json', '{"version":"1.0.0"}');
-  const words = [join(folder, 'bin/sameview.js'), '--version'];
-  expect(String(spawnSync(process.execPath, words).stdout)).toMatch(/^sameview 1\.0\.0\n/);
+test('check notes that it has not read the socket that Node connects to it', () => {
+  const words = [join(folder, 'bin/sameview.js'), 'check', '-n', '3', '-f', '1'];
+  const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', input: '000' });
+  expect([status, stderr]).toEqual([0, expect.stringContaining('standard input was not read')]);
 });
 
 test('if dist/ is missing, the launcher says how to build sameview', () => {
   rmSync(join(folder, 'dist'), { recursive: true });
-  expect(check()).toMatchObject(NOT_BUILT);
-});
-
-test('if dist/ was built by version 1.2.0, the launcher says how to build it again', () => {
-  renameSync(join(folder, 'dist/app/cli/main.js'), join(folder, 'dist/app/cli/program.js'));
   expect(check()).toMatchObject(NOT_BUILT);
 });

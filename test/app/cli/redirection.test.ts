@@ -14,8 +14,10 @@ test('on Windows, whatever is neither a file nor a console is taken for a pipe',
   ]).toEqual([true, false, false]);
 });
 
-test('only check notes that it has not read the library’s standard input', async () => {
-  expect((await sameview('check -n 3 -f 1', { stdin: '000' })).stderr).toContain('was not read');
+test('only check refuses to pass over the library’s standard input', async () => {
+  expect((await sameview('check -n 3 -f 1', { stdin: '000' })).exit).toBe(2);
+  const generated = await sameview('check -n 3 -f 1 --strategy textbook', { stdin: '000' });
+  expect([generated.exit, generated.stderr]).toEqual([0, expect.stringContaining('was not read')]);
   expect((await sameview('check -n 3 -f 1')).stderr).toBe('');
   expect((await sameview('draw -n 3 -f 1', { stdin: '000' })).stderr).toBe('');
 });

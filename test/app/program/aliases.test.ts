@@ -33,13 +33,13 @@ test.each([
 test.each(['--n', '--f=1', 'render'])(
   '%s stays as it is in the value of an option',
   async (word) => {
-    expect((await sameview(['diagram', '011', '--title', word])).stdout).toContain(word);
+    expect((await sameview(['diagram', '011', `--title=${word}`])).stdout).toContain(word);
   },
 );
 
 test.each(['--n', 'compare'])('%s is a file name after --', async (word) => {
   const files = { [word]: 'n=3 f=1\n000 ~ 000 p0@1-p1\n' };
-  expect((await inProcess(['check', '--', word], { files })).exit).toBe(0);
+  expect((await inProcess(['check', '--claim', 'similar', '--', word], { files })).exit).toBe(0);
 });
 
 test('the help lists no alias', async () => {

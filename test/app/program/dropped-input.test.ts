@@ -1,8 +1,7 @@
 import type { Option } from '@commander-js/extra-typings';
 import { describe, expect, test } from 'vitest';
 import { shellHost } from '../../../src/app/cli/node-host.js';
-import { parseCommandLine } from '../../../src/app/program/parse-command-line.js';
-import { repeatedOptionNotes } from '../../../src/app/program/repeated-options.js';
+import { type ParsedLine, parseCommandLine } from '../../../src/app/program/parse-command-line.js';
 import type { UsageContext } from '../../../src/app/program/usage/suggestion.js';
 import { traitsOf } from '../../../src/commands/framework/declare/option.js';
 import { everyCommand } from '../../commands/every-command.js';
@@ -27,7 +26,14 @@ function valuesFor({ argChoices, parseArg, flags }: Option): readonly string[] {
   return (argChoices ?? (flags.includes('regex') ? PARSERS : SAMPLES)).filter(accepts).slice(0, 2);
 }
 
-test('if any option is given twice, both values count or there is a note', async () => {
+/** The values that an option has kept, or else the error. */
+function fateOf(parsed: ParsedLine, option: Option): string {
+  return parsed.kind === 'action'
+    ? String(parsed.action.command.getOptionValue(option.attributeName()))
+    : String(Object(parsed).error);
+}
+
+test('if any option is given twice, both values count or there is a usage error', async () => {
   const { commands: hostCommands } = await shellHost(testIo());
   let tried = 0;
   for (const [name, command] of await everyCommand()) {
@@ -44,30 +50,51 @@ test('if any option is given twice, both values count or there is a note', async
       const argv = [...name.split(' '), ...operands, ...mandatory, ...twice];
 
       const parsed = await parseCommandLine(argv, {} as UsageContext, hostCommands);
-      if (parsed.kind !== 'action') throw new Error(`cannot parse ${argv.join(' ')}`);
-      const notes = repeatedOptionNotes(parsed.action.occurrences, undefined);
-      const kept = [parsed.action.command.getOptionValue(option.attributeName())].flat();
-      const collects = option.variadic || traitsOf(option).multiple === 'repeated';
+      const collects = option.variadic || /set|repeated/.test(String(traitsOf(option).multiple));
       expect.soft(values, argv.join(' ')).toHaveLength(2);
-      expect.soft(notes, argv.join(' ')).toHaveLength(collects ? 0 : 1);
-      expect.soft(kept.length === 2, argv.join(' ')).toBe(collects);
+      expect
+        .soft(fateOf(parsed, option), argv.join(' '))
+        .toMatch(collects ? /^[^,]+,[^,]+$/ : /two different values/);
       tried++;
     }
   }
   expect(tried).toBeGreaterThan(300);
 });
 
+test('an option that takes a set collects its values', async () => {
+  const run = write('a.run', 'p0: [] a!\np1: a? []\np2: []\n');
+  const listed = await sameview(`recover ${run} --crash p0,p2`);
+  expect(await sameview(`recover ${run} --crash p0 --crash p2 --crash p0`)).toEqual(listed);
+  expect(await sameview(`recover ${run} --crash p2`)).not.toEqual(listed);
+});
+
+test.each([
+  ['check -f 1 --n 4 -n 3', /two different values, 4 and 3\n.*to keep 3, remove -n 4/],
+  ['generate -n 3 -f 1 --format proof --json', /--json is short for --format json/],
+  ['check -n 4 -f 2 --deadline 1 --deadline 2', /write the list as --deadline 1,2/],
+  ['draw -n 3 -f 1 --title --blank-witnesses', /--title needs a value.*--title=--blank-wit/s],
+  ['draw -f 1 --title -n3', /--title needs a value, but the option -n follows it/],
+  ['check -n -f 1', /-n needs a value, but the option -f follows it/],
+])('%s is a usage error', async (line, error) => {
+  const { exit, stdout, stderr } = await sameview(line);
+  expect([exit, stdout, stderr]).toEqual([2, '', expect.stringMatching(error)]);
+});
+
+test.each(['--title=--blank-witnesses', '--title --no-such-option'])(
+  'the value in %s is text',
+  async (option) => {
+    const { exit, stdout } = await sameview(`draw -n 3 -f 1 --strip 0..1 ${option}`);
+    expect([exit, stdout]).toEqual([0, expect.stringContaining(option.slice('--title='.length))]);
+  },
+);
+
 describe('a note names what has no effect, and the result stays the same', () => {
   const chain = write('a.chain', 'n=3 f=1\nα^0 ~ α_1^0\n');
-  const run = write('a.run', 'p0: [] a!\np1: a? []\np2: []\n');
   const question = 'draw -n 3 -f 1 --strip 0..1 --blank-witnesses';
   const sheet = 'worksheet --edition 4 --seed 7 --salt s --format moodle --exercises witness,line';
 
   test.each([
-    [`recover ${run}`, '--crash p0', '--crash p2', /p0 is ignored.*write --crash p0,p2\n/],
-    ['check -f 1', '--n 4', '-n 3', /-n is given more than once, so 4 is ignored and only 3/],
     ['check -f 1', '-n 3', '-n 03', /^$/],
-    ['generate -n 3 -f 1', '--format proof', '--json', /proof is ignored.*--json is short/],
     ['check -n 3 -f 1', '--json', '--reporter junit', /--json has no effect with --reporter junit/],
     ['check -n 3 -f 1', '--reporter human', '--json', /--reporter has no effect with --json/],
     ['check -n 3 -f 1', '--json', '--reporter json', /^$/],
@@ -142,6 +169,9 @@ describe("a log's mapping", () => {
 
 test.each([
   ['scenarios slide', /did you mean "sameview scenarios slides"/],
+  ['generate -n 3 -f 1 --latex', /"sameview draw -n 3 -f 1 --format tikz"/],
+  ['draw -n 3 -f 1 --view p1', /"sameview draw -n 3 -f 1 --highlight p1"/],
+  ['draw -n 3 -f 1 --one-based', /"sameview draw -n 3 -f 1 --first-process 1"/],
   ['chain 4 1', /did you mean "sameview generate -n 4 -f 1"/],
   ['worksheet --agreement 2', /hint: run "sameview worksheet --help"/],
   ['check --agreement 2', /states its own k/],

@@ -18,7 +18,7 @@ export function withOption(words: Words, option: OptionName, value: string | und
   return words.toSpliced(start, length, ...added);
 }
 
-/** Finds the last occurrence, which is the one that counts, as `-n 3`, `-n3` or `--processes=3`. */
+/** Finds the last occurrence, in a form such as `-n 3`, `-n3` or `--processes=3`. */
 function find(
   words: Words,
   { long, short, isSwitch }: OptionName,

@@ -92,7 +92,7 @@ export const declare: Declare = (command, context, toAction) => {
       option(
         '--crash <processes>',
         'processes to crash at the end of the run instead, such as p1,p2',
-        { group: 'recovery', multiple: 'commas', notFor: ['generated', 'windows'] },
+        { group: 'recovery', multiple: 'set', notFor: ['generated', 'windows'] },
       ),
     );
   withLimits(

@@ -4,7 +4,8 @@ import { checkOptions } from '../../../commands/framework/declare/check-options.
 import type { Context } from '../../../commands/framework/host/context.js';
 import type { CommandHost } from '../../../commands/framework/host/host.js';
 import { checkExtension } from '../../../commands/options/output.js';
-import { commandsToLoad, declareProgram } from '../declare-program.js';
+import { commandsToLoad, declareProgram, withDescendants } from '../declare-program.js';
+import { guardOptionValues } from '../option-values.js';
 import { overwritesOther } from './overwrite.js';
 
 const ignore = async (): Promise<void> => undefined;
@@ -31,6 +32,9 @@ export async function dryRun(
     await declareProgram(program, commandsToLoad(argv), hostCommands, (declare, command) =>
       declare(command, context, () => action),
     );
+    for (const command of withDescendants(program)) {
+      guardOptionValues(command, { argv });
+    }
     await program.parseAsync(argv, { from: 'user' });
     return operands;
   } catch (error) {

@@ -13,7 +13,7 @@ export function withOwnJsonOption(argv: readonly string[]): readonly string[] {
   return replaced(['--format', 'json'], '--json') ?? replaced(['--format=json'], '--json') ?? argv;
 }
 
-/** Completes a note on the values of an option, if the user may have typed one as `--json`. */
+/** Completes a hint on the values of an option, if the user may have typed one as `--json`. */
 export function jsonSpellingRemark(
   command: string,
   flag: string | undefined,

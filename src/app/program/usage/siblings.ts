@@ -17,7 +17,11 @@ const SIBLINGS: readonly string[] = [
 export async function siblingHint(context: UsageContext): Promise<string | undefined> {
   const [name = '', ...typed] = context.argv;
   if (!SIBLINGS.includes(name)) return undefined;
-  const rest = typed.map((word) => word.replace(/^(--format=)?(?:la)?tex$/, '$1tikz'));
+  const rest = typed.flatMap((word) =>
+    /^--(?:la)?tex$/.test(word)
+      ? ['--format', 'tikz']
+      : word.replace(/^(--format=)?(?:la)?tex$/, '$1tikz'),
+  );
   for (const sibling of SIBLINGS.filter((other) => other !== name)) {
     const operands = await context.dryRun([sibling, ...rest]);
     // `expand` parses a line without a file, but has nothing to do then.

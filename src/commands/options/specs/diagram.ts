@@ -64,7 +64,7 @@ export const DIAGRAM_OPTIONS = {
     flags: '--process-names <names>',
     description: 'process names in order, such as "λ,q,r" or "p_0,…,p_{n-1}"',
     group: 'diagram',
-    multiple: 'commas',
+    multiple: 'list',
     parse: namesOf,
   },
   firstProcess: {
@@ -77,7 +77,7 @@ export const DIAGRAM_OPTIONS = {
     flags: '--value-names <names>',
     description: 'names for the values, such as "abort,commit"',
     group: 'diagram',
-    multiple: 'commas',
+    multiple: 'list',
     parse: namesOf,
   },
 } as const satisfies OptionTable;

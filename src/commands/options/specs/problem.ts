@@ -37,7 +37,7 @@ export const PROBLEM_OPTIONS = {
     description:
       'decision deadlines: 1,2 means by round 1 without failures, and by round 2 with one',
     group: 'problem',
-    multiple: 'commas',
+    multiple: 'list',
     parse: (text: string) => itemsOf(text).map((round) => parseWholeNumber(round)),
   },
 } as const satisfies OptionTable;

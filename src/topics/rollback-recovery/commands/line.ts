@@ -79,7 +79,7 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     .addOption(
       option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2', {
         group: 'recovery',
-        multiple: 'commas',
+        multiple: 'set',
         common: true,
       }),
     )
@@ -89,7 +89,7 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
         "messages logged by their receivers, such as m3,m5 (for a log: the receipts' lines)",
         {
           group: 'recovery',
-          multiple: 'commas',
+          multiple: 'set',
           common: true,
         },
       ),

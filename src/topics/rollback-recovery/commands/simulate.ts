@@ -97,7 +97,7 @@ export const declareSimulate: Declare = (recover, context, toAction) => {
 function policyOption() {
   const declared = option('--policy <names>', `policies to compare: ${ALL_POLICIES.join(', ')}`, {
     group: 'simulation',
-    multiple: 'commas',
+    multiple: 'set',
     common: true,
   });
   return withCompletions(

@@ -9,6 +9,7 @@ import {
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { findScenarios } from '../../../../src/app/cli/commands/scenarios/find.js';
+import { expandPaths } from '../../../../src/app/cli/commands/scenarios/paths.js';
 import { Interrupted } from '../../../../src/app/cli/io.js';
 import { shellHost } from '../../../../src/app/cli/node-host.js';
 import { run } from '../../../../src/app/cli/run.js';
@@ -38,7 +39,8 @@ function manifest(title: string, content: object | string): void {
 test('loading over 100 scenarios emits no Node warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning');
   const context = contextOf(await shellHost(testIo()));
-  const { found, broken } = await findScenarios(context, [], { timeout: 1 });
+  const bundled = await expandPaths(context, [], { timeout: 1 });
+  const { found, broken } = await findScenarios(context, bundled, { timeout: 1 });
   expect([found.length > 100, broken]).toEqual([true, []]);
   expect(warning).not.toHaveBeenCalled();
   warning.mockRestore();
