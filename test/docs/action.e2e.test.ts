@@ -144,7 +144,7 @@ test.each([
   expect(result.status).toBe(status);
 });
 
-/** The inputs that are rejected by the step that checks them, which has the defaults of action.yml. */
+/** The inputs that the checking step rejects. It has the defaults of action.yml. */
 function rejectedInputs(inputs: Record<string, string>): readonly string[] {
   const action = readFileSync(join(ROOT, 'action.yml'), 'utf8');
   const [step = ''] = /name: Reject inputs.*?run: .*?\n/s.exec(action) ?? [];

@@ -14,8 +14,8 @@ import { applyDiff } from '../../tools/site/diff-block.js';
 import { PROGRAM, ROOT } from '../folder.js';
 import { printed } from './shell.js';
 
-const BLOCK = /^```(text|ts|json|python|diff|console) ?(\S*)\n([\s\S]*)^```$/m;
-const BLOCKS = /^(```(?:text|ts|json|python|diff|console) ?\S*\n[\s\S]*?^```$)/m;
+const BLOCK = /^```(text|[jt]s|json|python|diff|console) ?(\S*)\n([\s\S]*)^```$/m;
+const BLOCKS = /^(```(?:text|[jt]s|json|python|diff|console) ?\S*\n[\s\S]*?^```$)/m;
 
 /** The time that a scenario took, which differs on every run. */
 const DURATION = / \(\d+\.\d s\)$/gm;

@@ -35,7 +35,7 @@ function assigned(examples, project) {
 
 function examplesOf(page) {
   const blocks = readFileSync(new URL(page, ROOT), 'utf8').matchAll(
-    /^```ts \S+\n([\s\S]*?)^```$(?:\n\n```console\n\$ npx jiti .*\n([\s\S]*?)^```$)?/gm,
+    /^```[jt]s \S+\n([\s\S]*?)^```$(?:\n\n```console\n\$ (?:node|npx jiti) .*\n([\s\S]*?)^```$)?/gm,
   );
   return Array.from(blocks, ([, code, output]) => ({
     text: fenced('ts', code) + (output ? fenced('text', output) : ''),

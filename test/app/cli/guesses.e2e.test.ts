@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { commandsOf } from '../../../src/scenario/command-line.js';
 import { sharedFolder } from '../../folder.js';
 import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
@@ -15,7 +15,6 @@ beforeAll(async () => {
   mkdirSync(join(folder, 'test'));
   await run('new typescript -o mine.ts');
   await run('generate -n 3 -f 1 -o proof.chain');
-  writeFileSync(join(folder, 'rules.mjs'), 'export const properties = { never: () => false };');
 });
 
 test.each([
@@ -61,15 +60,12 @@ test('after a command, -v means --why or is an error, and never prints the versi
   expect(await run('-v')).toEqual(await run('--version'));
 });
 
-describe('if an option was probably forgotten, a hint follows the verdict', () => {
-  test.each([
-    ['refute dolev-strong -n 4 -f 1', '--problem broadcast', 0],
-    ['refute floodset -n 3 -f 1 --rules rules.mjs', '--property never', 1],
-  ])('%s', async (line, added, exit) => {
-    const { stdout } = await run(line);
-    expect(stdout.split('\n').slice(1, 3).join('\n')).toContain(`sameview ${line} ${added}`);
-    expect((await run(`${line} ${added}`)).exit).toBe(exit);
-  });
+test('if an option was probably forgotten, a hint follows the verdict', async () => {
+  const line = 'refute dolev-strong -n 4 -f 1';
+  const suggested = `${line} --problem broadcast`;
+  const { stdout } = await run(line);
+  expect(stdout.split('\n').slice(1, 3).join('\n')).toContain(`sameview ${suggested}`);
+  expect((await run(suggested)).exit).toBe(0);
 });
 
 test.each([

@@ -13,7 +13,7 @@ function tab(name: string, file: string) {
   const { line, files } = scenarioSession(example);
   const run = (text: string, options = '') =>
     sameview(`${line} ${options}`, { files: { [file]: text } });
-  return { hint, text: files[file] as string, run };
+  return { hint, line, text: files[file] as string, run };
 }
 
 /** Every text that results from replacing one match of the pattern. */
@@ -41,12 +41,14 @@ slowTest(
 slowTest(
   'the example proof needs each "remove" and "restore" line, and holds for n=100',
   async () => {
-    const { hint, text, run } = tab('Proof', 'homework.proof');
+    const { hint, line, text, run } = tab('Proof', 'homework.proof');
     expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
     const all = edits(text, /^ *(remove|restore) .*\n/gm);
     expect(all).toHaveLength(9);
     for (const edited of all) expect((await run(edited, '--hints few')).exit).toBe(1);
-    expect((await run(text, '-n 100')).exit).toBe(0);
+    const raised = line.replace('-n 8', '-n 100');
+    expect(raised).toContain('-n 100');
+    expect((await sameview(raised, { files: { 'homework.proof': text } })).exit).toBe(0);
   },
 );
 

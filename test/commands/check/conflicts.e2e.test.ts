@@ -41,8 +41,8 @@ law([fc.constantFrom(...TEXTS), fc.nat()], { numRuns: draws(200) })(
 
 test('a conflict is found far behind the first error of a long chain', async () => {
   const text = (await generated('-n 6 -f 3')).replace(/^~p\d/m, '~p0');
-  const { exit, stderr } = await sameview(['check', write('a.chain', `${text}${MARKER}\n`)]);
-  expect([exit, stderr]).toEqual([2, expect.stringContaining('format.conflict')]);
+  const { exit, stdout } = await sameview(['check', write('a.chain', `${text}${MARKER}\n`)]);
+  expect([exit, stdout]).toEqual([2, expect.stringContaining('format.conflict')]);
 });
 
 test.each([

@@ -100,7 +100,9 @@ slowTest.each([
   const { stdout } = await sameview(`generate ${options}`);
   const labels = /# ([αβ]\S+)$(?<=^[~\d].*)/gm;
   const equations = stdout.replace(labels, '= $1');
-  expect((await sameview('check -', { stdin: equations })).stdout).toMatch(/^accepted/);
+  const rounds = /rounds=(\d+)/.exec(stdout)?.[1];
+  const checked = await sameview(`check - -r ${rounds}`, { stdin: equations });
+  expect(checked.stdout).toMatch(/^accepted/);
   const names = [...stdout.matchAll(labels)].map((it) => it[1]);
   expect(names.length).toBeGreaterThan(1);
   for (const source of options.includes('shortest') ? ['-'] : ['-', options])

@@ -97,9 +97,8 @@ test('a submission needs manual review if a file that it imports was renamed', a
     'hw.json': assignment({ tests: [SMALL] }),
     'in/ada-flood.mjs': module('send: same', "import { same } from './same.mjs';"),
     'in/ada-same.mjs': 'export const same = (v) => v;',
-    'in/bob-flood.mjs': module('send: ('),
   });
-  expect(marks).toMatchObject({ ada: 'null algorithm.unloadable', bob: '0 algorithm.unloadable' });
+  expect(marks).toMatchObject({ ada: 'null algorithm.unloadable' });
 });
 
 test('an error costs points only if it is in the algorithm, not in surrounding code', async () => {
@@ -234,7 +233,7 @@ test('unusual Python submissions are graded or left for manual review', async (c
     asks: 'null algorithm.unloadable',
     package: 'null algorithm.unloadable',
     data: '6',
-    typo: '0 algorithm.unloadable',
+    typo: 'null algorithm.unloadable',
   });
   expect(readFileSync(join(folder, 'notes/typo.md'), 'utf8')).toMatch(/in Python 3\\?\.\d+/);
   expect(optionsSuggestedIn(folder)).toEqual([]);
@@ -406,4 +405,34 @@ test('files in a Canvas download that differ only in their suffix are alternativ
     },
     { points: 6, file: expect.stringContaining('flood-3.mjs') },
   ]);
+});
+
+test('an answer stays open if another algorithm, version or message may be to blame', async () => {
+  const other = module().replace('export default', 'const finished =');
+  const { marks, data } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/plain/flood.mjs': module(),
+    'in/second/flood.mjs': module('', other),
+    'in/syntax/flood.mjs': module('send: ('),
+    'in/newer/flood.mjs': module('send: (v) => Math.fromTheFuture(v)'),
+    'in/set/flood.mjs': module('send: (v) => new Set([v])'),
+  });
+
+  const { plain, ...doubtful } = marks;
+  expect(plain).toBe('6');
+  expect(Object.values(doubtful)).toEqual(Array(4).fill(expect.stringMatching(/^null/)));
+  expect(JSON.stringify(data)).toContain(process.versions.node.split('.')[0]);
+});
+
+test('a property of the rules that no test lists is an error in the assignment', async () => {
+  const files = (test: object) => ({
+    'hw.json': assignment({ rules: 'rules.mjs', tests: [test] }),
+    'rules.mjs': 'export const properties = { fair: () => true };',
+    'in/ada/flood.mjs': module(),
+  });
+
+  const { exit, stdout, stderr } = await grade(files(SMALL));
+  expect(exit).toBe(2);
+  expect(stdout + stderr).toContain('but no test checks that');
+  expect((await grade(files({ ...SMALL, properties: ['fair'] }))).marks).toEqual({ ada: '6' });
 });

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { expectCorrect } from '../../../src/app/library/testing/expect-correct.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
@@ -55,21 +55,15 @@ test('a grade is only final if the code that was tested is what the student mean
     expect.soft(stdout).toMatch(new RegExp(`^ *${student} +agree +${grade}`, 'm'));
 });
 
-test('refute, run and expectCorrect name what has no effect, and still succeed', async () => {
+test('refute, run and expectCorrect reject code without an effect, with a remedy', async () => {
   const file = writerIn(course)('early.mjs', javascript('', MISPLACED));
-  const warning = /Warning: the export early is not the setting "early".* To fix this, put/;
-  for (const line of ['refute -n 3 -f 1', 'run 011 -f 1', 'run 011 -f 1 --reporter junit']) {
+  const error = /the export early is not the setting "early".*hint: put/s;
+  for (const line of ['refute -n 3 -f 1', 'run 011 -f 1']) {
     const [command = '', ...options] = line.split(' ');
-    const result = await sameview([command, file, ...options]);
-    expect(result.stdout.replaceAll('&#34;', '"')).toMatch(warning);
-    expect(result.exit).toBe(0);
+    const { exit, stdout, stderr } = await sameview([command, file, ...options]);
+    expect(stdout + stderr).toMatch(error);
+    expect(exit).toBe(2);
   }
 
-  const { stdout } = await sameview(['refute', file, '-n', '3', '-f', '1', '--json']);
-  expect(JSON.parse(stdout).tested.ignored).toHaveLength(1);
-
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  await expectCorrect(file, { n: 3, f: 1 });
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(warning)]]);
-  warn.mockRestore();
+  await expect(expectCorrect(file, { n: 3, f: 1 })).rejects.toThrow(error);
 });

@@ -32,7 +32,8 @@ export function assertKnownOptions(name: FunctionName, settings: object, model?:
   }
 }
 
-function isOption(key: string): boolean {
+/** Whether any of the six functions has this option. */
+export function isOption(key: string): boolean {
   return FUNCTIONS.some((it) => nameInTable(it, key) || UNPARSED[it].includes(key));
 }
 

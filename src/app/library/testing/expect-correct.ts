@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { modelFault } from '../../../kernel/model/model.js';
-import { FORGES, isByzantine } from '../../../model/failures/adversary.js';
+import { isByzantine } from '../../../model/failures/adversary.js';
 import { explainExecutionFault } from '../../../model/notation/explain-execution.js';
 import { FORGERY_SIGN } from '../../../model/notation/forgery-notation.js';
 import { formatExecution, parseByzantineExecution } from '../../../model/notation/notation.js';
@@ -9,6 +9,7 @@ import { readExecution } from '../../../proof/read/execution.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { PLAIN } from '../../../report/style.js';
 import { isWithin } from '../../../scenario/permissions.js';
+import { Reading } from '../../../support/input/reading.js';
 import { shellOf } from '../../../support/text/shell.js';
 import type { AlgorithmCheck } from '../../../topics/algorithms/algorithm/algorithm.js';
 import {
@@ -18,14 +19,12 @@ import {
 } from '../../../topics/algorithms/algorithm/algorithm.js';
 import { type RunSetting, settingOf } from '../../../topics/algorithms/algorithm/setting.js';
 import type { Setting } from '../../../topics/algorithms/algorithm/setting-model.js';
-import { libraryRequest } from '../../../topics/algorithms/analyses/plan/library-request.js';
 import type {
-  Judgement,
   Proven,
   Refutation,
   Refuted,
 } from '../../../topics/algorithms/analyses/plan/refutation.js';
-import type { Method, Request } from '../../../topics/algorithms/analyses/plan/request.js';
+import type { Method } from '../../../topics/algorithms/analyses/plan/request.js';
 import type { Replay, Replayed } from '../../../topics/algorithms/analyses/replay.js';
 import { withChecks } from '../../../topics/algorithms/engine/runtime/guarded.js';
 import { moduleCodeOf } from '../../../topics/algorithms/engine/runtime/language.js';
@@ -57,11 +56,12 @@ import {
   runCommand,
 } from '../../../topics/algorithms/report/refute/reproduce.js';
 import { WAIVERS } from '../../../topics/algorithms/report/refute/side-effects.js';
-import { codeWarnings } from '../../../topics/algorithms/report/refute/tested-code.js';
+import { type RefuteOptions, readOptions } from '../algorithms/options.js';
+import { ignoredCodeIn } from '../algorithms/refute.js';
 
 /** Options for `expectCorrect`. Only `n` and `f` are required. */
 export interface Expectation<State = unknown>
-  extends Omit<Request, 'method' | 'explain' | 'overview'> {
+  extends Omit<RefuteOptions, 'method' | 'explain' | 'overview'> {
   /**
    * Default: `exhaustive`. With `random`, the test passes if no sampled execution fails. `proof`
    * follows the lower bound's chain, and so can only refute.
@@ -89,6 +89,8 @@ export interface Expectation<State = unknown>
    * `sometimes` checks are skipped.
    */
   readonly execution?: string | Execution;
+  /** The number of the first process in `execution`. Default: 0. */
+  readonly first?: 0 | 1;
   /** Aborts the search and rejects with the signal's reason. */
   readonly signal?: AbortSignal;
   /** Time limit in milliseconds for each execution and for loading. Default: 10,000. */
@@ -101,28 +103,29 @@ export interface Expectation<State = unknown>
 
 /**
  * Checks an algorithm in every execution of the model, without blocking the thread. By default it
- * checks agreement, validity and termination.
+ * checks agreement, validity, termination and the algorithm's custom properties.
  *
  * An object runs in the test's thread, where the runner's mocks apply. For a path, the runner's
  * watch mode sees changes only if the test also imports the file.
  * @param algorithm an algorithm object, or a reference that runs in a separate process: the path or
  * URL of a module or Python file (`#name` selects an export or class), or `exec:COMMAND`
  * @throws NotCorrect with a diagram of the shrunk counterexample
+ * @throws CommandError for an unknown option or value
  */
 export async function expectCorrect<State>(
   algorithm: AnyAlgorithm<State> | string | URL,
   options: Expectation<State>,
 ): Promise<void> {
-  const expectation = libraryRequest(options, OWN_OPTIONS);
+  const expectation = readOptions('expectCorrect', options);
   const subject =
     typeof algorithm === 'string' || algorithm instanceof URL ? String(algorithm) : algorithm;
   const { method, acceptUnproven = method === 'random', checks, python } = expectation;
   const result = (await runCheck(subject, expectation)) as Refutation | Replay;
-  if (result.kind === 'replayed' && result.violations.length === 0) return warnAboutCode(result);
+  if (result.kind === 'replayed' && result.violations.length === 0) return;
   const demands = { acceptUnproven, unconditional: expectation.unconditional ?? false };
   if ((result.kind === 'proven' || result.kind === 'not-found') && isSuccess(result, demands)) {
     if (result.kind === 'proven') warnIfConditional(result);
-    return warnAboutCode(result);
+    return;
   }
   const isTraced = result.kind === 'refuted' && result.sent !== undefined;
   const error = errorFor(result, expectation, (it) =>
@@ -132,26 +135,6 @@ export async function expectCorrect<State>(
   );
   Error.captureStackTrace(error, expectCorrect);
   throw error;
-}
-
-const OWN_OPTIONS = Object.keys({
-  limit: true,
-  seed: true,
-  acceptUnproven: true,
-  unconditional: true,
-  checks: true,
-  execution: true,
-  signal: true,
-  timeout: true,
-  memory: true,
-  python: true,
-} satisfies Record<Exclude<keyof Expectation, keyof Request>, true>);
-
-function warnAboutCode(result: Judgement | Replayed): void {
-  const warnings = codeWarnings(result);
-  if (warnings.length === 0) return;
-  const heading = `sameview: ${result.algorithm} passes, but may not be what its author meant.`;
-  console.warn([heading, ...warnings].join('\n'));
 }
 
 function warnIfConditional({ algorithm, assumptions = [] }: Proven): void {
@@ -187,6 +170,8 @@ async function runCheck(subject: Algorithm | string, expectation: Expectation): 
   const { algorithm } = loaded;
   if (typeof algorithm?.init !== 'function')
     throw new TypeError(`not an algorithm: ${shapeFault(algorithm, { needsName: false })}`);
+  const ignored = typeof subject === 'string' ? undefined : ignoredCodeIn(subject);
+  if (ignored) return ignored;
   return performInThisThread(checks ? withChecks(algorithm, checks) : algorithm, job, limits);
 }
 
@@ -197,18 +182,6 @@ function jobOf({
   execution,
   ...asked
 }: Expectation): Task['job'] {
-  if (!['exhaustive', 'random', 'proof'].includes(method))
-    throw new RangeError("method must be 'exhaustive', 'random' or 'proof'");
-  if (limit !== undefined && !(Number.isInteger(limit) && limit > 0))
-    throw new RangeError(`limit must be a positive integer, not ${limit}`);
-  if (seed !== undefined && !Number.isInteger(seed))
-    throw new RangeError(`seed must be an integer, not ${seed}`);
-  if (asked.properties?.some((it) => typeof it !== 'string'))
-    throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
-  if (asked.forge !== undefined && !FORGES.includes(asked.forge))
-    throw new RangeError("forge must be 'well-formed', 'own' or 'malformed'");
-  if ((asked.forge || asked.signatures) && !isByzantine(asked))
-    throw new RangeError("forge and signatures require failures: 'byzantine'");
   const setting = { ...asked, explain: true };
   if (execution !== undefined)
     return { kind: 'replay', execution: executionOf(execution, asked), setting };
@@ -218,13 +191,16 @@ function jobOf({
   };
 }
 
-function executionOf(given: string | Execution, setting: Setting): Execution {
-  const { n } = setting;
+function executionOf(
+  given: string | Execution,
+  setting: Setting & Pick<Expectation, 'first'>,
+): Execution {
+  const { n, first = 0 } = setting;
   const example = isByzantine(setting) ? '0111 p0*1:p1=0' : '0111 p0@1:p1';
   const parse = (text: string) =>
     isByzantine(setting) && text.includes(FORGERY_SIGN)
-      ? parseByzantineExecution(text)
-      : readExecution(text, { model: setting });
+      ? parseByzantineExecution(text, 0, first)
+      : readExecution(text, { model: setting, reading: new Reading(false, first) });
   const read = typeof given === 'string' ? parse(given) : { execution: given };
   if ('execution' in read && read.execution.inputs.length === n) return read.execution;
   throw new RangeError(`execution must have n=${n} inputs and use notation such as "${example}"`);

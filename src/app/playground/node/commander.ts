@@ -9,6 +9,11 @@ export class EventEmitter {
     return this;
   }
 
+  prependListener(event: string, listener: Listener): this {
+    this.#listeners.set(event, [listener, ...(this.#listeners.get(event) ?? [])]);
+    return this;
+  }
+
   emit(event: string, ...details: readonly unknown[]): boolean {
     for (const listener of this.#listeners.get(event) ?? []) listener.apply(this, [...details]);
     return this.listenerCount(event) > 0;

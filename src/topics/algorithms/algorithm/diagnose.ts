@@ -35,6 +35,7 @@ function messageOf(fault: AlgorithmFault, first: number): string {
   switch (fault.code) {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
+    case 'algorithm.ignored':
     case 'algorithm.size':
     case 'algorithm.protocol':
     case 'algorithm.side-effect':

@@ -36,7 +36,11 @@ export type AlgorithmFault = {
   | MisbehaviourFault
   | StoppedFault
   | UnreadableMessageFault
-  | { readonly code: 'algorithm.unsigned'; readonly reason: string; readonly hint: string }
+  | {
+      readonly code: 'algorithm.unsigned' | 'algorithm.ignored';
+      readonly reason: string;
+      readonly hint: string;
+    }
 );
 
 /** The module cannot be found, or fails while it is loaded. */

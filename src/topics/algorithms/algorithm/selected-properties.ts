@@ -1,16 +1,28 @@
 import type { Algorithm, Predicate } from './algorithm.js';
-import { type Demand, INTEGRITY, STANDARD_PROPERTIES } from './property.js';
+import {
+  CONSENSUS,
+  type Demand,
+  INTEGRITY,
+  nameOfProperty,
+  STANDARD_PROPERTIES,
+} from './property.js';
 
 /**
  * The properties that these names select. `all` selects every standard and custom property. The
  * name of a standard property also selects a custom property with the same name.
  * `integrity` selects that of TRB, unless it is a custom property.
+ *
+ * The default is agreement, validity, termination and every custom property. `INTEGRITY` by itself
+ * only states that the problem is TRB, so it adds to the default.
  */
 export function selectedProperties(
   algorithm: Algorithm,
-  names: readonly string[],
+  names: readonly string[] | undefined,
 ): readonly string[] {
   const custom = customProperties(algorithm);
+  if (names === undefined || String(names) === INTEGRITY)
+    return [...CONSENSUS.properties.map(nameOfProperty), ...custom.keys(), ...(names ?? [])];
+
   const selected = names.flatMap((name) => {
     if (name === 'all') return [...STANDARD_PROPERTIES, ...custom.keys()];
     if (name === 'integrity' && !custom.has(name)) return INTEGRITY;

@@ -71,7 +71,7 @@ export function modelOf(
   setting: Setting & Selection,
 ): AlgorithmModel | NoModel | Unjudged {
   const { adversary, ...plain } = modelWith(setting, setting.rounds ?? 0);
-  const selected = selectedProperties(algorithm, setting.properties ?? []);
+  const selected = selectedProperties(algorithm, setting.properties);
   const { customProperty = selected.find((name) => !isStandardProperty(name)) } = setting;
   const { statedProblem: stated = problemStatedIn(setting, selected) } = setting;
   const hasOwnPredicate = customProperty !== undefined || Boolean(algorithm.checks);

@@ -12,7 +12,6 @@ import { DEFAULT_LIMITS, type SearchLimits } from '../engine/search/extent.js';
 import { withEachCoin } from './plan/coins.js';
 import { followPlan } from './plan/follow-plan.js';
 import { refutationJobs, tryMalformed } from './plan/follow-up.js';
-import { libraryRequest } from './plan/library-request.js';
 import type { PlanQuestion } from './plan/question.js';
 import { nextReading, rejectsNumber, withReading } from './plan/reading.js';
 import type { NotFound, Refutation, Refuted, SystemSize } from './plan/refutation.js';
@@ -29,7 +28,7 @@ const SHORT_LIMITS: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
  * consensus, or the properties in the request.
  */
 export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
-  const jobs = refutationJobs(libraryRequest(request));
+  const jobs = refutationJobs(request);
   let job = jobs.next();
   while (!job.done) {
     const run = job.value.kind === 'refute' ? refuteInSteps : tryMalformed;

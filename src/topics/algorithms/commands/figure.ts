@@ -57,7 +57,7 @@ export function reportForm(options: FigureOptions): OutputForm {
 /** With more processes, finding the messages that cause a violation takes too long for a figure. */
 export const MAX_TRACED_PROCESSES = 100;
 
-export const COUNTEREXAMPLE_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
+export const EXECUTION_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
 
 type CounterexampleOptions = FigureOptions & SettingOptions & LimitOptions;
 
@@ -95,10 +95,8 @@ async function reachedReply(
   judgement: Judgement,
   options: CounterexampleOptions,
 ): Promise<Reply | undefined> {
-  const { format, output = '-' } = options;
   const reached = judgement.sometimes?.find((it) => it.status === 'reached');
-  if (!reached || formatOf<string>(COUNTEREXAMPLE_FORMATS, { format, output }) === 'html')
-    return undefined;
+  if (!reached || isPage(options)) return undefined;
   const { execution, setting } = reachedReproduction(settingFrom(options), judgement, reached);
   const run = { ...setting, execution, isTraced: execution.inputs.length <= MAX_TRACED_PROCESSES };
   const replayed = await performIsolated(context, reference, options, (limits) =>
@@ -115,14 +113,10 @@ async function counterexampleReply(
   refuted: Refuted,
   options: CounterexampleOptions,
 ): Promise<Reply> {
-  const { format, output = '-' } = options;
-  if (formatOf<string>(COUNTEREXAMPLE_FORMATS, { format, output }) === 'html') {
-    if (options.rules !== undefined)
-      throw usageError('a page cannot apply --rules', 'write a diagram instead, such as FILE.svg');
-    const { counterexamplePage } = await import('./explore/algorithm-page.js');
-    const page = await counterexamplePage(context, reference, refuted, options);
-    return { outcome: 'fails', page, form: { format, output } };
-  }
+  if (isPage(options))
+    return pageReply('fails', options, ({ counterexamplePage }) =>
+      counterexamplePage(context, reference, refuted, options),
+    );
   const { violation, ...outcome } = refuted.shrunk.counterexample;
   const remark =
     tooFewProcesses(reference, refuted.model, settingFrom(options)) ?? tooFewRoundsRemark(refuted);
@@ -133,6 +127,23 @@ async function counterexampleReply(
 function tooFewRoundsRemark({ found, model }: Refuted): string | undefined {
   if (found.method !== 'proof' || found.tipping === undefined) return undefined;
   return `No algorithm solves ${problemName(model)} ${modelPhrase(model)}.`;
+}
+
+/** Whether the options ask for a page instead of a diagram. */
+export function isPage({ format, output = '-' }: FigureOptions): boolean {
+  return formatOf<string>(EXECUTION_FORMATS, { format, output }) === 'html';
+}
+
+/** The page that `build` makes. The code for pages is only loaded here. */
+export async function pageReply(
+  outcome: Answer['outcome'],
+  { format, output = '-', rules }: FigureOptions & LimitOptions,
+  build: (pages: typeof import('./explore/algorithm-page.js')) => Promise<string>,
+): Promise<Reply> {
+  if (rules !== undefined)
+    throw usageError('a page cannot apply --rules', 'write a diagram instead, such as FILE.svg');
+  const page = await build(await import('./explore/algorithm-page.js'));
+  return { outcome, page, form: { format, output } };
 }
 
 /** The figure of an algorithm's execution, in the form that the options select. */

@@ -1,28 +1,21 @@
+import { usageError } from '../../../commands/framework/command-error.js';
 import type { Context } from '../../../commands/framework/host/context.js';
-import { bundled } from '../algorithm/bundled/bundled.js';
+import { BUNDLED_PREFIX, bundled } from '../algorithm/bundled/bundled.js';
 
-const EXTENSIONS = ['py', 'ts', 'mts', 'js', 'mjs', 'cjs'];
+const EXTENSIONS = ['py', 'ts', 'mts', 'cts', 'js', 'mjs', 'cjs'];
 
-/** A warning if a bundled algorithm was run, but the user may have meant a file with its name. */
-export async function nameClashNotes(
-  { files }: Context,
-  reference: string,
-): Promise<readonly string[]> {
-  if (!bundled.has(reference)) return [];
-  const names = [reference, reference.replaceAll('-', '_')];
-  for (const file of names.flatMap((name) => EXTENSIONS.map((it) => `${name}.${it}`))) {
-    // The file is only a hint, so it does not matter why it cannot be found.
+/** @throws CommandError if a bundled algorithm's name may also mean a file in the working folder */
+export async function assertNoNameClash({ files }: Context, reference: string): Promise<void> {
+  if (!bundled.has(reference)) return;
+
+  const names = new Set([reference, reference.replaceAll('-', '_')]);
+  for (const file of [...names].flatMap((name) => EXTENSIONS.map((it) => `${name}.${it}`))) {
+    // A file that cannot be reached could not have been meant, whatever the reason.
     const status = await files.status(file).catch(() => undefined);
-    if (status?.kind === 'file')
-      return [
-        `Note: this is the bundled algorithm ${reference}, not your file. ` +
-          `To test that file, write ${file}.`,
-      ];
+    if (status?.kind !== 'file') continue;
+    throw usageError(
+      `${reference} could mean the bundled algorithm or your file ${file}`,
+      `write ${file} for your file, or ${BUNDLED_PREFIX}${reference} for the bundled algorithm`,
+    );
   }
-  return [];
-}
-
-/** Writes that warning to standard error. */
-export async function warnOfNameClash(context: Context, reference: string): Promise<void> {
-  for (const note of await nameClashNotes(context, reference)) await context.note(`${note}\n`);
 }

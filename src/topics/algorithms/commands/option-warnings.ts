@@ -8,22 +8,21 @@ import { isFailureFree } from '../../../model/failures/omissions.js';
 import { count, plural } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { list } from '../../../support/text/list.js';
+import { bundledName } from '../algorithm/bundled/bundled.js';
 import { CATALOGUE } from '../algorithm/bundled/catalogue.js';
 import { propertyName } from '../analyses/explanation.js';
 import type { Judgement } from '../analyses/plan/refutation.js';
 import { leftoverNames } from '../report/refute/reading.js';
-import { nameClashNotes } from './name-clash.js';
 import type { ProblemOptions } from './options.js';
 
 /** Warnings for right after the verdict, each with a command that asks the other question. */
-export async function optionWarnings(
+export function optionWarnings(
   context: Context,
   reference: string,
   judgement: Judgement,
   options: ProblemOptions & { readonly rounds?: number | undefined },
-): Promise<readonly string[]> {
+): readonly string[] {
   return [
-    ...(await nameClashNotes(context, reference)),
     ...(judgement.kind === 'refuted' ? [] : nonUniformWarnings(context, judgement.model)),
     ...otherProblemWarnings(context, reference, judgement, options),
     ...leftoverNameWarnings(context, judgement.model),
@@ -66,7 +65,9 @@ function otherProblemWarnings(
   if (judgement.kind !== 'refuted' || question.stated.validity !== undefined) return [];
   if (judgement.suggestions?.includes('sender')) return [];
   if (judgement.shrunk.counterexample.violation.property !== 'validity') return [];
-  const entry = CATALOGUE.flatMap((it) => it.entries).find(({ name }) => name === reference);
+  const entry = CATALOGUE.flatMap((it) => it.entries).find(
+    ({ name }) => name === bundledName(reference),
+  );
   const option = entry?.options.find((it) => /^--(problem|validity)/.test(it));
   if (option === undefined) return [];
   const command = withExtraOptions(context, option.split(' '));
@@ -88,17 +89,13 @@ function cutShortWarnings(judgement: Judgement, rounds: number | undefined): rea
   ];
 }
 
-/**
- * Lists the custom properties that were not checked, because `--property` did not select them.
- * Unless `--rules` is given, a refutation or any use of `--property` suppresses the warning.
- */
+/** Lists the properties of `--rules` that `--property` did not select. */
 function uncheckedPropertyWarnings(
   context: Context,
-  { kind, unchecked }: Judgement,
-  { property, rules }: ProblemOptions & { readonly rules?: string | undefined },
+  { unchecked }: Judgement,
+  { rules }: ProblemOptions & { readonly rules?: string | undefined },
 ): readonly string[] {
-  if (unchecked === undefined) return [];
-  if (rules === undefined && (property !== undefined || kind === 'refuted')) return [];
+  if (unchecked === undefined || rules === undefined) return [];
   const options = unchecked.flatMap((name) => ['--property', name]);
   const pronoun = plural(unchecked.length, 'it', 'them');
   return [

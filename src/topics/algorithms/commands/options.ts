@@ -10,12 +10,7 @@ import { numberBetween, parseWholeNumber } from '../../../commands/options/numbe
 import { withQuestion } from '../../../commands/options/problem.js';
 import { FORGES, type Forge, isByzantine } from '../../../model/failures/adversary.js';
 import { bundled } from '../algorithm/bundled/bundled.js';
-import {
-  CONSENSUS,
-  INTEGRITY,
-  nameOfProperty,
-  STANDARD_PROPERTIES,
-} from '../algorithm/property.js';
+import { INTEGRITY, STANDARD_PROPERTIES } from '../algorithm/property.js';
 import type { FullSetting } from '../algorithm/setting.js';
 import { isExternal, programReference } from '../isolation/load/modules.js';
 
@@ -160,7 +155,7 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
         option(
           '--property <property>',
           'property to check (repeatable), as listed in "sameview help refute" (default: ' +
-            'agreement, validity and termination)',
+            "agreement, validity, termination and the algorithm's own)",
           { group: 'problem', multiple: 'repeated', notFor: ['proofPage'] },
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
         [...STANDARD_PROPERTIES, 'all'],
@@ -205,10 +200,7 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
       'add that option, because only Byzantine processes forge messages',
     );
   const { validity, uniform, deadline } = question?.stated ?? {};
-  const properties =
-    question?.name === 'trb'
-      ? [...(property ?? CONSENSUS.properties.map(nameOfProperty)), INTEGRITY]
-      : property;
+  const properties = question?.name === 'trb' ? [...(property ?? []), INTEGRITY] : property;
   return {
     f,
     rounds,

@@ -22,6 +22,7 @@ import { randomSeed, seedOption } from '../../../commands/options/random.js';
 import { svg } from '../../../draw/render/svg.js';
 import { provableRounds } from '../../../similarity/generate/provable.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
+import { INTEGRITY } from '../algorithm/property.js';
 import { type FullSetting, settingOf } from '../algorithm/setting.js';
 import type { Judgement, Refuted, TooSlow } from '../analyses/plan/refutation.js';
 import type { Method } from '../analyses/plan/request.js';
@@ -40,7 +41,7 @@ import {
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import {
-  COUNTEREXAMPLE_FORMATS,
+  EXECUTION_FORMATS,
   type FigureOptions,
   isDrawn,
   reportForm,
@@ -205,7 +206,7 @@ export const declare: Declare = (command, context, toAction) => {
   );
   withOptionalPicture(
     problemCommand,
-    COUNTEREXAMPLE_FORMATS,
+    EXECUTION_FORMATS,
     'write the counterexample to this file, as a diagram or a page (- for standard output)',
     decisionNamesOption(),
   )
@@ -306,13 +307,11 @@ async function reply(
   // An algorithm that is proven for well-formed Byzantine messages may still fail on malformed
   // ones.
   const attack = judgement.kind === 'proven' ? malformedReproduction(asked, judgement) : undefined;
-  // What `all` stands for is only known once the algorithm is loaded.
-  const { properties } = asked.properties?.includes('all') ? judgement.problem : asked;
   const remarks = {
     source: sourceOf(reference, context.files.directory),
-    asked: { ...asked, properties },
+    asked: { ...asked, properties: expandedProperties(asked, judgement) },
     names: { first: options.first },
-    warnings: await optionWarnings(context, reference, judgement, options),
+    warnings: optionWarnings(context, reference, judgement, options),
     withOptions: (added: readonly string[]) => withExtraOptions(context, added),
     notes: [...limitNotes(judgement), ...traceNotes(judgement, options)],
     why: options.why ?? false,
@@ -337,6 +336,15 @@ async function reply(
   const plot = trialsPlot(algorithm, trials, { ...figureNames(options) });
   const document = svg(plot, { theme: options.theme });
   return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
+}
+
+/** What `all` and the default for TRB stand for is only known once the algorithm is loaded. */
+function expandedProperties(
+  { properties }: FullSetting,
+  { problem }: Judgement,
+): FullSetting['properties'] {
+  const isShorthand = properties?.includes('all') || String(properties) === INTEGRITY;
+  return isShorthand ? problem.properties : properties;
 }
 
 /**

@@ -3,6 +3,7 @@ import { CommandError } from '../../../commands/framework/command-error.js';
 import { type Context, Interrupted } from '../../../commands/framework/host/context.js';
 import { Supervisor } from '../../../commands/framework/host/perform.js';
 import { modelError } from '../../../commands/model/model-of.js';
+import { bundledAlgorithm } from '../algorithm/bundled/bundled.js';
 import type { Unjudged } from '../algorithm/fault.js';
 import type { Limits, SearchProgress } from '../algorithm/limits.js';
 import type { NoModel, Setting } from '../algorithm/setting-model.js';
@@ -14,7 +15,8 @@ import { sourceOf } from '../isolation/load/reference.js';
 import { faultDiagnostic } from '../report/refute/fault.js';
 import { interruptedText } from '../report/refute/progress.js';
 import { type Reproduction, runCommand } from '../report/refute/reproduce.js';
-import { ALGORITHMS, type LimitOptions, type SettingOptions, settingFrom } from './options.js';
+import { assertNoNameClash } from './name-clash.js';
+import { type LimitOptions, type SettingOptions, settingFrom } from './options.js';
 import { StageTimer } from './stage-timer.js';
 import { UserOutputSanitizer } from './user-output-sanitizer.js';
 
@@ -91,7 +93,8 @@ export async function performIsolated<T>(
   run: (limits: Limits) => Promise<T>,
 ): Promise<T> {
   const { files } = context;
-  if (!ALGORITHMS.includes(algorithm))
+  await assertNoNameClash(context, algorithm);
+  if (!bundledAlgorithm(algorithm))
     await files.assertRunnable(algorithm, sourceOf(algorithm, files.directory));
   if (rules !== undefined) await files.assertRunnable(rules, rules);
   const supervisor = new Supervisor(context, { doing: 'searching' });

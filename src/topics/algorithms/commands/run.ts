@@ -25,7 +25,6 @@ import { numberBetween } from '../../../commands/options/number.js';
 import { reporterOption } from '../../../commands/options/output.js';
 import { withOptionalPicture } from '../../../commands/options/picture.js';
 import { randomSeed, seedOption } from '../../../commands/options/random.js';
-import { PICTURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { diagnose } from '../algorithm/diagnose.js';
 import type { Replayed, ReplaySetting } from '../analyses/replay.js';
@@ -34,13 +33,16 @@ import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import {
+  EXECUTION_FORMATS,
   type FigureOptions,
   figureReply,
   isDrawn,
+  isPage,
   MAX_TRACED_PROCESSES,
+  pageReply,
   reportForm,
 } from './figure.js';
-import { warnOfNameClash } from './name-clash.js';
+import { assertNoNameClash } from './name-clash.js';
 import { nonUniformWarnings } from './option-warnings.js';
 import {
   algorithmArgument,
@@ -137,8 +139,8 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(reporterOption());
   withOptionalPicture(
     problemCommand,
-    PICTURE_FORMATS,
-    'write a diagram to this file (- for standard output)',
+    EXECUTION_FORMATS,
+    'write a diagram or a page to this file (- for standard output)',
     decisionNamesOption(),
   )
     .addHelpText('after', HELP)
@@ -158,13 +160,16 @@ async function run(
   const { reporter, first } = options;
   const hasFigure = isDrawn(options);
   const replayed = await replay(context, reference, text, options);
-  await warnOfNameClash(context, reference);
   const source = sourceOf(reference, context.files.directory);
   const warnings = replayed.violations[0] ? [] : nonUniformWarnings(context, replayed.model);
   const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first, warnings);
   if (!hasFigure) return { ...answer, form: reportForm(options) };
   const drawn = { ...replayed, violation: replayed.violations[0] };
-  const figure = await figureReply(answer.outcome, drawn, options);
+  const figure = isPage(options)
+    ? await pageReply(answer.outcome, options, ({ replayPage }) =>
+        replayPage(context, reference, replayed, options),
+      )
+    : await figureReply(answer.outcome, drawn, options);
   return reporter === 'human'
     ? { ...figure, data: answer.data! }
     : { ...answer, form: { reporter }, attachment: figure };
@@ -234,6 +239,7 @@ async function replay(
     if (isExternal(reference))
       throw usageError('--inspect only works for JavaScript and TypeScript', 'use --trace instead');
     if (!context.developerTools) throw needsShell('--inspect');
+    await assertNoNameClash(context, reference);
     await context.developerTools.inspect(reference, execution, setting, inspectPort);
   }
   const result = await performIsolated(context, reference, options, (limits) =>

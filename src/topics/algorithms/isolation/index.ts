@@ -1,12 +1,6 @@
-/**
- * Test a consensus algorithm: find an execution in which it fails, or prove that there is none.
- *
- * @module sameview/refute
- */
-
 /*
- * Loads and supervises user code. This file is also the entry `sameview/refute`, which adds
- * loading to what `src/topics/algorithms/analyses` exports. Start at `isolate.ts`.
+ * Loads and supervises user code. This file adds loading to what `src/topics/algorithms/analyses`
+ * exports. Start at `isolate.ts`.
  *
  *   load/        finds the algorithm that a path or a package name refers to
  *   job/         what to do with it, and the confirmation of a counterexample in a fresh thread

@@ -3,11 +3,10 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import { type Model, modelFault } from '../../../kernel/model/model.js';
 import { runToEnd } from '../../../support/work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { bundled } from '../algorithm/bundled/bundled.js';
+import { bundledAlgorithm } from '../algorithm/bundled/bundled.js';
 import type { Limits } from '../algorithm/limits.js';
 import { modelOf } from '../algorithm/setting-model.js';
 import { refutationJobs } from '../analyses/plan/follow-up.js';
-import { libraryRequest } from '../analyses/plan/library-request.js';
 import { withReading } from '../analyses/plan/reading.js';
 import type { Refutation } from '../analyses/plan/refutation.js';
 import type { Method, Request } from '../analyses/plan/request.js';
@@ -29,7 +28,7 @@ export async function refuteIsolated(
   request: Request,
   limits: Limits,
 ): Promise<Refutation> {
-  const jobs = refutationJobs(libraryRequest(request));
+  const jobs = refutationJobs(request);
   let job = jobs.next();
   while (!job.done) {
     const task = { reference, directory, job: job.value };
@@ -84,7 +83,7 @@ export async function performIsolatedTask(
   const fault = modelFault(largestModel(task.job));
   if (fault) return { kind: 'no-model', fault };
   limits.signal?.throwIfAborted();
-  const known = bundled.get(task.reference);
+  const known = bundledAlgorithm(task.reference);
   if (known && !limits.rules && isSmall(known, task.job, limits))
     return runToEnd(jobSteps(known, task.job));
   const { python, rules, onFileAccess } = limits;

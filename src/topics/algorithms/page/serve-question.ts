@@ -1,5 +1,5 @@
 import { type Algorithm, always, sometimes } from '../algorithm/algorithm.js';
-import { bundled } from '../algorithm/bundled/bundled.js';
+import { bundled, bundledAlgorithm } from '../algorithm/bundled/bundled.js';
 import { describe } from '../algorithm/describe.js';
 import { diagnoseNumbered } from '../algorithm/diagnose.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';
@@ -53,7 +53,7 @@ export function errorReply(error: unknown, first = 0): RunnerReply {
 }
 
 function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {
-  if (modules[0] === undefined) return bundled.get(reference)!;
+  if (modules[0] === undefined) return bundledAlgorithm(reference)!;
   const exports = runModules(modules, MODULES, (name) =>
     builtInModule(name, { always, sometimes, bundled }),
   );

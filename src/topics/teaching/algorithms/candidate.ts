@@ -109,11 +109,18 @@ function markingOf(tests: readonly TestResult[], part: AlgorithmTask, text: stri
     faults: () => diagnostics,
     mistakes: failed.map(({ title, failure }) => `${title}: ${failure}`),
     share: weightOf(withStatus(tests, 'right')) / weightOf(tests),
+    proposedShare: isOpen ? proposedShareOf(tests, part) : undefined,
     proven: ['Every test passed.'],
     content: text.trim(),
     tests,
     review: isOpen ? open[0]!.review : undefined,
   };
+}
+
+/** The share of the points if every doubt is dismissed. Undefined if a test has no result. */
+function proposedShareOf(tests: readonly TestResult[], part: AlgorithmTask): number | undefined {
+  const settled = tests.map((test) => ({ ...test, status: test.proposed ?? test.status }));
+  return withStatus(settled, 'open').length > 0 ? undefined : maxCreditOf(settled, part);
 }
 
 function maxCreditOf(tests: Marking['tests'], { isPartial }: AlgorithmTask): number {

@@ -18,6 +18,16 @@ export const REVIEW_REASONS = {
     action: 'install or add what it needs, and grade again',
     hint: 'use only the standard library and the files that you submit',
   },
+  version: {
+    title: 'the program may need a newer version of its language',
+    action: 'grade again with a newer version, or set the points if it is a mistake',
+    hint: 'check the spelling, and use only what this version of the language has',
+  },
+  message: {
+    title: 'the algorithm sends a message that sameview cannot copy',
+    action: 'make it send plain data and grade again, or set the points',
+    hint: 'send plain data, such as numbers, strings, lists and records',
+  },
   interface: {
     title: 'the file does not have the required interface',
     action: 'adapt it and grade again, or set the points',

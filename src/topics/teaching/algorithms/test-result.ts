@@ -72,11 +72,19 @@ export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext
   if (evidence.status === 'wrong') return { ...result, ...explained };
   const { cause, assumption } = evidence;
   const { title, action } = reviewOf(cause);
+  const { diagnostic } = explained;
+  const runtime = cause === 'version' ? `run with ${context.runtime}` : undefined;
+  const detail = assumption?.kind ?? runtime;
   return {
     ...result,
     ...explained,
-    diagnostic: { hint: REVIEW_REASONS[cause].hint, ...explained.diagnostic },
-    review: { title: assumption ? `${title} (${assumption.kind})` : title, action },
+    diagnostic: {
+      hint: REVIEW_REASONS[cause].hint,
+      ...diagnostic,
+      ...(runtime && { message: `${diagnostic.message} (${runtime})` }),
+    },
+    review: { title: detail ? `${title} (${detail})` : title, action },
+    ...((cause === 'version' || cause === 'message') && { proposed: 'wrong' }),
   };
 }
 
@@ -98,6 +106,7 @@ export function withDoubts(result: TestResult, tested: TestedCode | undefined): 
       hint: [...hints].join('; '),
     },
     review: reviewOf(doubt.cause),
+    ...(result.status !== 'open' && { proposed: result.status }),
   };
 }
 

@@ -13,7 +13,7 @@ import { MINIMUM_IN_PYTHON, minimumProgram } from '../../../topics/algorithms/is
 const folder = emptyFolder();
 const write = writerIn(folder);
 const SIZE = { n: 3, f: 1 };
-const LIBRARY = pathToFileURL(`${ROOT}dist/topics/algorithms/isolation/index.js`);
+const LIBRARY = pathToFileURL(`${ROOT}dist/app/library/algorithms/index.js`);
 const PYTHON = `${MINIMUM_IN_PYTHON}\ndef rounds(n, f): return f + 1`;
 
 test('expectCorrect takes the URL of a Python class', async (context) => {

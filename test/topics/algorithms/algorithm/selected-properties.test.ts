@@ -33,8 +33,12 @@ test('a custom "validity" does not replace the standard one', () => {
   });
 });
 
+test('custom properties are checked unless others are selected', () => {
+  expect(verdict({ fair: fails })).toMatchObject(violating('fair'));
+});
+
 test('a custom "validity" that is not selected is reported as unchecked', () => {
-  expect(verdict({ validity: fails, 'own-validity': holds })).toMatchObject({
+  expect(verdict({ validity: fails, 'own-validity': holds }, ['agreement'])).toMatchObject({
     kind: 'proven',
     unchecked: ['own-own-validity', 'own-validity'],
   });

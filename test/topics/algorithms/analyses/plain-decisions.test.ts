@@ -75,7 +75,7 @@ test('replaying a counterexample with string decisions needs only its execution 
 });
 
 test.each([
-  ['a string without a custom property', 'yes', undefined],
+  ['a string without a custom property', 'yes', ['agreement']],
   ['a Set', new Set(), properties],
 ])('deciding %s is an error', (_, value, selected) => {
   const result = replay(

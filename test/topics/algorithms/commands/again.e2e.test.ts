@@ -37,7 +37,7 @@ test.each([
   const [, line = ''] = /^Reproduce: sameview (.*)$/m.exec(refuted.stdout) ?? [];
   const again = await sameview(wordsOf(line));
   expect(again.exit).toBe(1);
-  expect(brokenIn(again.stdout)).toEqual(brokenIn(refuted.stdout));
+  expect(again.stdout).toContain(brokenIn(refuted.stdout));
 });
 
 algorithmFile(

@@ -41,7 +41,7 @@ async function expectFormula(
   const crashes = options.includes('--early') ? [...new Array(f + 1).keys()] : [0];
   const covered = crashes.filter((e) => evaluate(condition, { n, f, e }));
   if (covered.length === 0) return 0;
-  const answer = await solved(`${options} -n ${n} -f ${f}`);
+  const answer = await solved(options.replace(/-n \d+ -f \d+/, `-n ${n} -f ${f}`));
   expect(answer.verdict, `n=${n} f=${f}`).toBe(rounds === 'impossible' ? 'impossible' : 'solved');
   for (const e of covered)
     expect(answer.deadline?.[e] ?? answer.rounds, `n=${n} f=${f} e=${e}`).toBe(
@@ -88,8 +88,9 @@ test.each(
     expect(possible.algorithm).toBe(name);
     expect(readFileSync(file, 'utf8')).not.toMatch(/^import /m);
     const isCostly = /byzantine|general-omission/.test(options);
-    for (const more of ['', ...(isCostly ? largest('-n 5') : ['-n 5'])]) {
-      const { stdout } = await sameview(`refute '${file}' ${size} ${options} ${more} --json`);
+    const larger = size.replace(/-n \d+/, '-n 5');
+    for (const tested of [size, ...(isCostly ? largest(larger) : [larger])]) {
+      const { stdout } = await sameview(`refute '${file}' ${tested} ${options} --json`);
       expect(JSON.parse(stdout)).toMatchObject({
         verdict: 'proven',
         model: { rounds: possible.rounds },

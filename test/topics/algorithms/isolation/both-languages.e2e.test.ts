@@ -106,7 +106,7 @@ test.each<[Name, Partial<Request>, string]>([
   ['string enum', { validity: 'commit', f: 0 }, 'proven'],
   ['plain enum', { validity: 'commit', f: 0 }, 'proven'],
   ['enum and string', { properties: ['mine', 'agreement'] }, 'proven'],
-  ['nullable', {}, 'proven'],
+  ['nullable', { properties: ['agreement', 'validity', 'termination'] }, 'proven'],
   ['nullable', { n: 4, failures: 'byzantine', properties: ['termination'] }, 'proven'],
 ])('"%s" with %j gives "%s" in both languages', async (name, request, expected) => {
   expect(await verdicts(VARIANTS[name], request)).toEqual([expected, expected]);

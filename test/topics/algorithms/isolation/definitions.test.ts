@@ -47,7 +47,7 @@ const WAYS: Record<string, (fields: object, exports: object) => Exports> = {
 function outcomeOf(module: Exports, setting: keyof typeof MINE) {
   const choice = chooseAlgorithm(module, undefined, './mine.js');
   if ('reason' in choice) return 'error';
-  const isListed = choice.tested().ignored?.some(({ reason }) => reason.includes(setting));
+  const isListed = choice.tested([]).ignored?.some(({ reason }) => reason.includes(setting));
   const isInEffect = IS_IN_EFFECT[setting](choice.algorithm);
   return [isInEffect && 'effect', isListed && 'listed'].filter(Boolean).join() || 'dropped';
 }
@@ -83,7 +83,7 @@ function chosenIn(module: Exports, name?: string) {
   return choice;
 }
 
-const testedIn = (module: Exports, name?: string) => chosenIn(module, name).tested();
+const testedIn = (module: Exports, name?: string) => chosenIn(module, name).tested([]);
 
 test('a field early in the state is listed, unless the algorithm uses it', () => {
   const init = (_p: unknown, _n: unknown, _f: unknown, value: unknown) => ({ value, early: true });
@@ -138,7 +138,7 @@ describe('the choice', () => {
     [{ core, mine: starter }, 'mine', []],
   ])('is the one that is reported: %#', (module, name, untested) => {
     const tested = testedIn(module);
-    expect([tested.name, tested.others, tested.rivals]).toEqual([name, untested, undefined]);
+    expect([tested.name, tested.others, tested.rivals ?? []]).toEqual([name, untested, untested]);
   });
 
   test.each([starter, broken])('names an export that may have been meant instead: %#', (mine) => {

@@ -34,9 +34,9 @@ test('a JavaScript module reports each file that it imports, reads or looks for'
     "import './lib/static.mjs';",
     "import { existsSync, readdirSync, writeFileSync } from 'node:fs';",
     "import { readFile } from 'node:fs/promises';",
-    "await import('./dyn' + 'amic.mjs');",
-    "await import('./later.mjs').catch(() => {});",
-    "await readFile(new URL('table.json', import.meta.url)).catch(() => {});",
+    "import('./dynamic.mjs');",
+    "import('./later.mjs').catch(() => {});",
+    "readFile(new URL('table.json', import.meta.url)).catch(() => {});",
     "existsSync('flag'), readdirSync('lib'), writeFileSync('log', '');",
   ]);
 

@@ -19,7 +19,6 @@ test('the time limit excludes time during which a JavaScript algorithm is suspen
     'paused.mjs',
     `import { execSync } from 'node:child_process';
 execSync(\`${suspend('$PPID')}\`, { stdio: 'ignore' });
-await null;
 export default { name: 'own', rounds: () => 1, init: (p, n, f, v) => v,
   send() {}, receive: (v) => v, decide: (v) => v };`,
   );

@@ -69,3 +69,16 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
 
 /** Our own algorithms, which are known to change nothing outside their processes' states. */
 export const knownStateless: WeakSet<object> = new WeakSet(bundled.values());
+
+/** A reference with this prefix names a bundled algorithm, whatever files are next to it. */
+export const BUNDLED_PREFIX = 'bundled:';
+
+/** The name in a reference such as `floodset` or `bundled:floodset`. */
+export function bundledName(reference: string): string {
+  return reference.startsWith(BUNDLED_PREFIX) ? reference.slice(BUNDLED_PREFIX.length) : reference;
+}
+
+/** The bundled algorithm that a reference names, if any. */
+export function bundledAlgorithm(reference: string): Algorithm | undefined {
+  return bundled.get(bundledName(reference));
+}

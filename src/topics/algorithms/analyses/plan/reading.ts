@@ -62,7 +62,7 @@ function* integrityReading(
   setting: RunSetting,
   violations: readonly Violation[],
 ): Work<AlgorithmModel['reading']> {
-  const selected = selectedProperties(given.algorithm, setting.properties ?? []);
+  const selected = selectedProperties(given.algorithm, setting.properties);
   if (!selected.includes(INTEGRITY)) return undefined;
   const { kind } = yield* runSeparately(given, setting, kindOfDecisions);
   return kind === 'booleans' || (kind === 'valueless' && violations.length === 0)

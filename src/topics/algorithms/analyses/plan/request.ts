@@ -1,4 +1,3 @@
-import type { ProblemSetting } from '../../../../model/problem/question.js';
 import type { RunSetting } from '../../algorithm/setting.js';
 
 /**
@@ -31,11 +30,6 @@ export type Method =
 
 /** The options of `refute`. Only `n` and `f` are required. */
 export interface Request extends RunSetting {
-  /**
-   * The problem, as `generate` takes it. Default: consensus. Any other value is ignored with a
-   * warning, because programs pass their own settings along.
-   */
-  readonly problem?: ProblemSetting | NonNullable<unknown> | null | undefined;
   /**
    * Default: follow the proof. If it does not apply, or if `properties` are given, search all
    * executions, up to an amount of work that takes about 20 s.

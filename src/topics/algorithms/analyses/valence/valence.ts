@@ -82,13 +82,7 @@ export type ValenceResult =
   | NoModel
   | Unjudged;
 
-/**
- * Computes which values correct processes can still decide from each configuration of `algorithm`.
- * A configuration is bivalent if there are at least two.
- * @example
- * const result = valence(bundled.get('floodset')!, { n: 3, f: 1 });
- * if (result.kind === 'valences') console.log(result.bivalentInputs); // 011, 101 and 110
- */
+/** Computes which values correct processes can still decide from each configuration. */
 export function valence(algorithm: Algorithm, request: ValenceRequest): ValenceResult {
   return runToEnd(valenceInSteps(algorithm, request));
 }
@@ -100,7 +94,7 @@ export function* valenceInSteps(
   recorder?: Recorder,
 ): Work<ValenceResult> {
   const adaptedAlgorithm = adapted(algorithm, request);
-  const found = modelOf(adaptedAlgorithm, request);
+  const found = modelOf(adaptedAlgorithm, { ...request, properties: [] });
   if ('kind' in found) return found;
   // Valences are sets of values, and no check sees the decisions here.
   const { keepsNames: _, ...model } = found;

@@ -1,5 +1,6 @@
 import type { Model } from '../../../../kernel/model/model.js';
 import { hasSignatures, isByzantine } from '../../../../model/failures/adversary.js';
+import { bundledName } from '../../algorithm/bundled/bundled.js';
 import type { Demands } from '../../algorithm/property.js';
 
 /** The bundled algorithms that are designed for n > 4f. */
@@ -17,7 +18,7 @@ export function tooFewProcesses(
   const { n, f } = model;
   if (!isByzantine(model) || agreement > 1) return undefined;
   const tooSmall = `n=${n} is too small for f=${f}`;
-  if (PHASE_KINGS.includes(reference) && n <= 4 * f)
+  if (PHASE_KINGS.includes(bundledName(reference)) && n <= 4 * f)
     return `${tooSmall}: phase king requires n > 4f.`;
   const isCovered = properties === undefined && validity !== 'commit' && !hasSignatures(model);
   return isCovered && n >= 3 && n <= 3 * f

@@ -54,9 +54,7 @@ export function problemFor(
   }: Demands,
 ): Problem {
   const { algorithm } = simulator;
-  const properties = names
-    ? selectedProperties(algorithm, names)
-    : ['agreement', 'validity', 'termination'];
+  const properties = selectedProperties(algorithm, names);
   if (properties.includes(INTEGRITY) && validity !== 'sender')
     throw new AlgorithmFaultError({ code: 'algorithm.property', name: 'integrity', known: [] });
   const invariants = checksOf(algorithm).filter(({ kind }) => kind === 'always');

@@ -3,6 +3,8 @@ import { runToEnd, type Work } from '../../../../support/work.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { describe } from '../../algorithm/describe.js';
 import { AlgorithmFaultError, type StoppedFault } from '../../algorithm/fault.js';
+import type { Demands } from '../../algorithm/property.js';
+import { customProperties, selectedProperties } from '../../algorithm/selected-properties.js';
 import { tryMalformed } from '../../analyses/plan/follow-up.js';
 import { refuteInSteps } from '../../analyses/refute.js';
 import { replayInSteps } from '../../analyses/replay.js';
@@ -43,7 +45,7 @@ export function jobSteps(
     case 'refute':
       return refuteInSteps(algorithm, job.setting, recorder);
     case 'load':
-      return listModuleContents(algorithm);
+      return listModuleContents(algorithm, job.setting);
     case 'malformed':
       return tryMalformed(algorithm, job.setting, recorder);
     case 'valence':
@@ -55,9 +57,11 @@ export function jobSteps(
   }
 }
 
-function* listModuleContents(algorithm: Algorithm): Work<ModuleContents> {
+function* listModuleContents(algorithm: Algorithm, { properties }: Demands): Work<ModuleContents> {
   yield 0;
-  return { kind: 'contents', tested: languageOf(algorithm).tested };
+  const selected = selectedProperties(algorithm, properties);
+  const unchecked = [...customProperties(algorithm).keys()].filter((it) => !selected.includes(it));
+  return { kind: 'contents', tested: languageOf(algorithm).tested, unchecked };
 }
 
 function runLoadedJob(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {

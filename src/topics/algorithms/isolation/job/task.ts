@@ -2,6 +2,7 @@ import type { Execution } from '../../../../kernel/model/execution.js';
 import { MAX_ROUNDS, type Model } from '../../../../kernel/model/model.js';
 import type { StoppedFault, Unjudged } from '../../algorithm/fault.js';
 import type { Limits } from '../../algorithm/limits.js';
+import type { Demands } from '../../algorithm/property.js';
 import { modelWith, type Setting } from '../../algorithm/setting-model.js';
 import type { MalformedResult } from '../../analyses/plan/follow-up.js';
 import type { Refutation } from '../../analyses/plan/refutation.js';
@@ -21,6 +22,11 @@ export interface Task {
   /** The interpreter for a Python file. */
   readonly python?: string | undefined;
   readonly rules?: Limits['rules'];
+  /**
+   * Set for a test of an assignment. It checks a property of the rules only if it lists it, and it
+   * reports code without an effect in `tested` instead of failing.
+   */
+  readonly isGraded?: boolean;
   /** Whether `Limits.onFileAccess` is set. */
   readonly reportsFiles?: boolean;
   /**
@@ -30,7 +36,7 @@ export interface Task {
    */
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
-    | { readonly kind: 'load'; readonly setting: Setting }
+    | { readonly kind: 'load'; readonly setting: Setting & Demands }
     | { readonly kind: 'malformed'; readonly setting: Request }
     | { readonly kind: 'valence'; readonly setting: ValenceRequest }
     | {
@@ -47,6 +53,8 @@ export type JobResult =
 export interface ModuleContents {
   readonly kind: 'contents';
   readonly tested: TestedCode | undefined;
+  /** The custom properties that the job's setting does not select. */
+  readonly unchecked: readonly string[];
 }
 
 /** `bug` is an exception in sameview rather than in the algorithm. */

@@ -1,15 +1,16 @@
 /*
  * Each language's loader reports the definitions that sameview does not use. This file decides
- * which of them were probably meant as a part of the algorithm, and words the warnings. None of
- * these guesses changes what is tested.
+ * which of them were probably meant as a part of the algorithm, and words the messages. None of
+ * these guesses changes what is tested: they make `refute` stop, and leave a grade open.
  */
 
 import { editDistance } from '../../../../support/text/closest.js';
+import type { Unjudged } from '../../algorithm/fault.js';
 import type { CodeWarning } from '../../engine/runtime/tested-code.js';
 
 /** What a loader has found in the user's code besides the algorithm. */
 export interface UnusedCode {
-  /** Constants that are true. Empty if the algorithm has the setting `early`. */
+  /** Constants that are true and never read. Empty if `early` is set, to either value. */
   readonly flags: readonly Flag[];
   readonly functions: readonly UnusedFunction[];
 }
@@ -18,8 +19,6 @@ export interface Flag {
   readonly name: string;
   /** The name with its place, such as `self.early`. */
   readonly label: string;
-  /** Whether the user's own code reads it. */
-  readonly isRead: boolean;
 }
 
 /** A function that neither sameview nor the user's own code calls. */
@@ -33,25 +32,34 @@ interface UnusedFunction {
 
 const REMEDIES = {
   python: {
-    early: 'write "early = True" at the top level of the file',
+    early:
+      'write "early = True" at the top level of the file, or "early = False" if only the last ' +
+      'decision counts',
     place: (name: string): string =>
       name === 'rounds'
         ? 'define rounds(n, f) only once, at the top level of the file and after the imports'
         : `define ${name} directly in the class that is tested`,
   },
   javascript: {
-    early: 'put "early: true" next to the five functions',
+    early:
+      'put "early: true" next to the five functions, or "early: false" if only the last decision ' +
+      'counts',
     place: (name: string): string => `make it the function ${name} of the algorithm that is tested`,
   },
 } as const;
 
-/** The warnings about unused code that looks like the setting `early` or a required function. */
+/**
+ * The warnings about unused code that looks like the setting `early` or a required function.
+ * @param isRead a last and more costly check, for the few names that would get a warning
+ */
 export function ignoredCode(
   { flags, functions }: UnusedCode,
   language: keyof typeof REMEDIES,
+  isRead: (name: string) => boolean = () => false,
 ): readonly CodeWarning[] {
   const remedies = REMEDIES[language];
-  const earlyLabels = new Set(flags.filter(isMeantAsEarly).map(({ label }) => label));
+  const earlyFlags = flags.filter(({ name }) => isMeantAsEarly(name) && !isRead(name));
+  const earlyLabels = new Set(earlyFlags.map(({ label }) => label));
   const flagWarnings = [...earlyLabels].map((label) => ({
     reason: `${label} is not the setting "early", so early decisions are ignored`,
     hint: remedies.early,
@@ -60,7 +68,7 @@ export function ignoredCode(
   const functionWarnings = functions.flatMap(
     ({ name, label, replaces }): readonly CodeWarning[] => {
       const meant = replaces.find((required) => isSpellingOf(name, required));
-      if (meant === undefined) return [];
+      if (meant === undefined || isRead(name)) return [];
       return [
         {
           reason: `${label} is ignored in favour of another definition of ${meant}`,
@@ -72,13 +80,11 @@ export function ignoredCode(
   return [...flagWarnings, ...functionWarnings];
 }
 
-/** A flag with a similar name is the author's own if the code reads it. */
-function isMeantAsEarly({ name, isRead }: Flag): boolean {
-  if (name === 'early') return true;
+function isMeantAsEarly(name: string): boolean {
   const words = name.split(/_|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
   const isEarly = (word: string): boolean =>
     word.startsWith('early') || (word.startsWith('e') && editDistance(word, 'early') === 1);
-  return !isRead && words.some(isEarly);
+  return words.some(isEarly);
 }
 
 /** Words that are one edit away from a required function, but make good names for helpers. */
@@ -91,6 +97,14 @@ const ORDINARY_WORDS: ReadonlySet<string> = new Set([
 export function isSpellingOf(name: string, required: string): boolean {
   const letters = (word: string): string => word.replaceAll('_', '').toLowerCase();
   return !ORDINARY_WORDS.has(letters(name)) && editDistance(letters(name), letters(required)) <= 1;
+}
+
+/** The error for code that has no effect, or undefined if there is none. */
+export function ignoredFault(ignored: readonly CodeWarning[] = []): Unjudged | undefined {
+  if (ignored.length === 0) return undefined;
+  const reason = ignored.map((warning) => warning.reason).join('; ');
+  const hint = [...new Set(ignored.map((warning) => warning.hint))].join('; ');
+  return { kind: 'faulty', fault: { code: 'algorithm.ignored', reason, hint } };
 }
 
 export function asyncFunction(name: string): CodeWarning {

@@ -19,11 +19,13 @@ interface Definition {
  * Finds what a JavaScript module defines in vain, and the pitfalls in its algorithm.
  * @param isNamedByUser whether the user chose the export, so that the exports around it may be
  * another algorithm's functions
+ * @param isReadInSource whether the user's files read a name, in functions that are not exported
  */
 export function moduleWarnings(
   algorithm: Algorithm,
   all: Exports,
   isNamedByUser: boolean,
+  isReadInSource: (name: string) => boolean,
 ): Pick<TestedCode, 'ignored' | 'pitfalls'> {
   const isOtherAlgorithm = isNamedByUser && resemblesAlgorithm(all);
   const definitions = [
@@ -33,17 +35,24 @@ export function moduleWarnings(
   ];
   const words = definitions.flatMap(({ value }) => wordsIn(value));
 
-  const constants: readonly Flag[] = definitions
-    .filter(({ value }) => value === true)
-    .map(({ name, label }) => ({ name, label, isRead: words.includes(name) }));
-  const flags = algorithm.early ? [] : [...constants, ...flagsInState(algorithm, words)];
+  const constants = definitions.filter(({ value }) => value === true);
+  const flags: readonly Flag[] = [
+    ...constants.filter(({ name }) => !words.includes(name)),
+    ...flagsInState(algorithm, words),
+  ];
   const functions = definitions.filter(
     ({ name, value }) => typeof value === 'function' && !words.includes(name),
   );
+  const unused = { flags: algorithm.early === undefined ? flags : [], functions };
   return {
-    ignored: ignoredCode({ flags, functions }, 'javascript'),
+    ignored: ignoredCode(unused, 'javascript', isReadInSource),
     pitfalls: pitfallsIn(algorithm),
   };
+}
+
+/** What an algorithm that is given as an object, without its source, defines in vain. */
+export function ignoredInObject(algorithm: Algorithm): readonly CodeWarning[] {
+  return moduleWarnings(algorithm, {}, false, () => false).ignored ?? [];
 }
 
 /** The algorithm's own fields, and the methods of its classes. */
@@ -135,7 +144,7 @@ function flagsInState({ init }: Algorithm, words: readonly string[]): readonly F
   const names = sourceOfFunction(init).match(/[\w$]+(?=\s*:\s*true\b)/g) ?? [];
   return names
     .filter((name) => words.indexOf(name) === words.lastIndexOf(name))
-    .map((name) => ({ name, label: `the field ${name} of the state`, isRead: false }));
+    .map((name) => ({ name, label: `the field ${name} of the state` }));
 }
 
 function pitfallsIn(algorithm: Algorithm): readonly CodeWarning[] {

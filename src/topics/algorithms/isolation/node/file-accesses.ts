@@ -4,8 +4,10 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { BroadcastChannel } from 'node:worker_threads';
 import type { FileAccess } from '../../algorithm/limits.js';
+import { EXTENSIONS, IMPORT_LOOKUPS, type ImportLookup } from './module-reader.js';
 import { FILE_CHANNEL } from './worker-messages.js';
 
+type TsconfigLookups = typeof import('./tsconfig-lookups.js');
 type Report = (kind: FileAccess['kind'], path: unknown) => void;
 
 /** The functions of `node:fs` that take a path first. Each may also have a `Sync` variant. */
@@ -17,10 +19,10 @@ const FS_FUNCTIONS: Readonly<Record<FileAccess['kind'], readonly string[]>> = {
 
 /**
  * Tells the watchdog about every path that this thread uses from now on, whether or not it exists.
- * That covers Node's two module loaders, the transpiler, and the algorithm's own calls.
+ * That covers the user's modules, `require` in packages, and the algorithm's own calls.
  * @returns a function that reports an access by another process, such as Python
  */
-export function reportFileAccesses(): (access: FileAccess) => void {
+export async function reportFileAccesses(): Promise<(access: FileAccess) => void> {
   const channel = new BroadcastChannel(FILE_CHANNEL);
   channel.unref();
   const reported = new Set<string>();
@@ -32,8 +34,10 @@ export function reportFileAccesses(): (access: FileAccess) => void {
   };
 
   observeFs(report);
-  observeRequire(report);
-  observeImport();
+  // get-tsconfig keeps the functions that `node:fs` has when it is loaded.
+  const tsconfig = await import('./tsconfig-lookups.js');
+  observeRequire(report, tsconfig);
+  observeLookups(report, tsconfig);
   return ({ kind, path }) => report(kind, path);
 }
 
@@ -73,7 +77,7 @@ function opensForWriting(flags: unknown): boolean {
 const SUFFIXES = ['', '.js', '.json', '/package.json', '/index.js', '/index.json'];
 
 /** `require` reads modules through `node:fs`, but looks for them with an internal function. */
-function observeRequire(report: Report): void {
+function observeRequire(report: Report, tsconfig: TsconfigLookups): void {
   beforeCalls(Module, '_findPath', (args) => {
     const [name, folders] = args as [string, readonly string[] | null];
     for (const folder of isAbsolute(name) ? [''] : (folders ?? [])) {
@@ -82,46 +86,36 @@ function observeRequire(report: Report): void {
       }
     }
   });
-  beforeCalls(Module.prototype, 'load', ([file]) => {
-    for (let folder = dirname(String(file)); folder !== dirname(folder); folder = dirname(folder)) {
-      report('read', join(folder, 'package.json'));
+  beforeCalls(Module.prototype, 'load', ([file]) =>
+    reportSettings(report, tsconfig, dirname(String(file))),
+  );
+}
+
+/** Reports where esbuild looks for an import: the path, its aliases, and the settings above it. */
+function observeLookups(report: Report, tsconfig: TsconfigLookups): void {
+  IMPORT_LOOKUPS.subscribe((message) => {
+    const { name, folder } = message as ImportLookup;
+    const isPath = name.startsWith('.') || isAbsolute(name);
+    const paths = isPath
+      ? [resolve(folder, name)]
+      : [join(folder, 'node_modules', name), ...tsconfig.aliasTargets(name, folder)];
+    for (const path of paths) {
+      const stem = path.replace(/\.[cm]?js$/, '');
+      for (const extension of ['', ...EXTENSIONS]) {
+        report('read', stem + extension);
+        report('read', join(stem, `index${extension}`));
+      }
+      reportSettings(report, tsconfig, dirname(path));
     }
   });
 }
 
-/**
- * A module with a hook for `import`. It is text because Node runs it in another thread. It reports
- * where a specifier points before resolving it, because that may fail, and then the result.
- */
-const IMPORT_HOOK = `
-import { fileURLToPath } from 'node:url';
-import { BroadcastChannel } from 'node:worker_threads';
-
-const channel = new BroadcastChannel(${JSON.stringify(FILE_CHANNEL)});
-channel.unref();
-
-function report(specifier, base) {
-  if (!URL.canParse(specifier, base)) return;
-  const url = new URL(specifier, base);
-  if (url.protocol === 'file:') channel.postMessage({ kind: 'read', path: fileURLToPath(url) });
-}
-
-export async function resolve(specifier, context, next) {
-  const { parentURL } = context;
-  const isPath = /^(\\.{0,2}\\/|file:)/.test(specifier);
-  if (isPath) report(specifier, parentURL);
-  else report('node_modules/' + specifier, parentURL);
-
-  const resolved = await next(specifier, context);
-  report(resolved.url);
-  for (let up = resolved.url.split('/').length - 4; up >= 0; up--) {
-    report('../'.repeat(up) + 'package.json', resolved.url);
+function reportSettings(report: Report, tsconfig: TsconfigLookups, start: string): void {
+  // Reading a tsconfig.json and the files that it extends reports them.
+  tsconfig.nearestTo(start);
+  for (let folder = start; folder !== dirname(folder); folder = dirname(folder)) {
+    report('read', join(folder, 'package.json'));
   }
-  return resolved;
-}`;
-
-function observeImport(): void {
-  Module.register(`data:text/javascript,${encodeURIComponent(IMPORT_HOOK)}`);
 }
 
 /** Calls `onCall` before each call of a method, if the object has that method. */

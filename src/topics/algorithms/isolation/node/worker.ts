@@ -3,7 +3,6 @@ import type { PlanProgress } from '../../algorithm/plan-progress.js';
 import { Recorder } from '../../engine/runtime/recorder.js';
 import { runJob, watchBuiltIns } from '../job/run-job.js';
 import { loadTask } from '../load/load-task.js';
-import { reportFileAccesses } from './file-accesses.js';
 import type { ThreadMessage, WorkerInput } from './worker-messages.js';
 
 /*
@@ -17,7 +16,6 @@ import type { ThreadMessage, WorkerInput } from './worker-messages.js';
 const { task, limits, cells, port, translations } = workerData as WorkerInput;
 for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, key);
 const post: (message: ThreadMessage) => void = port.postMessage.bind(port);
-const onFileAccess = task.reportsFiles ? reportFileAccesses() : undefined;
 const changedBuiltIn = watchBuiltIns();
 
 /** Tells the watchdog about each stage. */
@@ -34,6 +32,8 @@ void serve();
 
 async function serve(): Promise<void> {
   const recorder = new PostingRecorder(cells);
+  const watching = task.reportsFiles ? await import('./file-accesses.js') : undefined;
+  const onFileAccess = await watching?.reportFileAccesses();
   const loaded = await loadTask(task, translations, {
     ...limits,
     size: { n: task.job.setting.n, f: task.job.setting.f },

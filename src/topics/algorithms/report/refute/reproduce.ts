@@ -24,10 +24,12 @@ export interface Reproduction {
 export function reproductionOf(asked: Partial<RunSetting>, refuted: Refuted): Reproduction {
   const { execution, violation } = refuted.shrunk.counterexample;
   const others = refuted.problem.properties.filter((name) => name !== INTEGRITY);
-  const isUsual =
-    String(others) === String(CONSENSUS.properties) && violation.property !== INTEGRITY;
   // Without a custom property, decisions that are not input values would be rejected.
   const { customProperty }: AlgorithmModel = refuted.model;
+  const isUsual =
+    String(others) === String(CONSENSUS.properties) &&
+    violation.property !== INTEGRITY &&
+    customProperty === undefined;
   const names = [isUsual ? [] : nameOfProperty(violation), customProperty ?? []].flat();
   return { execution, setting: settingOf({ ...asked, properties: [...new Set(names)] }, refuted) };
 }

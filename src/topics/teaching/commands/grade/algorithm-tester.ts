@@ -16,7 +16,7 @@ import type { StudentProgram } from '../../algorithms/program.js';
 import { resultOf, withDoubts } from '../../algorithms/test-result.js';
 import type { AlgorithmTask, AlgorithmTest } from '../../grading/assignment.js';
 import type { TestResult } from '../../grading/grade.js';
-import { checkPython, checkRules, pythonVersion } from './preflight.js';
+import { checkAllListed, checkPython, checkRules, pythonVersion } from './preflight.js';
 
 /*
  * A `part` is one algorithm task of an assignment, and each of its tests is a `refute` search on
@@ -30,6 +30,7 @@ interface TestCase {
   readonly part: AlgorithmTask;
   readonly test: AlgorithmTest;
   readonly names: Names;
+  readonly runtime: string;
 }
 
 /** A run, and the temporary folder that its messages mention. */
@@ -52,19 +53,25 @@ export class Tester {
     readonly names: Names,
   ) {}
 
-  /** @throws CommandError if the instructor's rules cannot be used for a part's tests */
-  checkRules(part: AlgorithmTask): Promise<void> {
-    return checkRules(part, this.context.files.directory, this.#limitsOf(part));
+  /** @throws CommandError if the instructor's rules cannot be used for the parts' tests */
+  async checkRules(parts: readonly AlgorithmTask[]): Promise<void> {
+    const { directory } = this.context.files;
+    for (const part of parts) {
+      const limits = this.#limitsOf(part);
+      const sharing = parts.filter((it) => this.#limitsOf(it).rules?.file === limits.rules?.file);
+      await checkRules(part, directory, limits);
+      await checkAllListed(part, sharing, directory, limits);
+    }
   }
 
   /** Runs all the tests of a part on one program. */
   readonly run: AlgorithmTester = async (program, part) => {
-    if (program.main.endsWith('.py')) checkPython(part, await this.#pythonVersion());
+    const runtime = await this.#runtimeFor(program, part);
     const tests: TestResult[] = [];
     // Only a run that ends with a verdict reveals this.
     let tested: TestedCode | undefined;
     for (const test of part.tests) {
-      const testCase = { program, part, test, names: this.names };
+      const testCase = { program, part, test, names: this.names, runtime };
       const first = await this.#jobs.shared(() => this.#search(testCase));
       const fault = faultOf(first);
       // The file has several algorithms and no default, so there is nothing to test.
@@ -82,6 +89,17 @@ export class Tester {
     if (tests.some(({ status }) => status !== 'open')) tested ??= await this.#load(program, part);
     return { tests: tests.map((it) => withDoubts(it, tested)), others: tested?.others ?? [] };
   };
+
+  /**
+   * The name and version of what runs a program.
+   * @throws CommandError if the part requires a more recent Python
+   */
+  async #runtimeFor({ main }: StudentProgram, part: AlgorithmTask): Promise<string> {
+    if (!main.endsWith('.py')) return `Node ${process.versions.node}`;
+    const minorVersion = await this.#pythonVersion();
+    checkPython(part, minorVersion);
+    return `Python 3.${minorVersion}`;
+  }
 
   /**
    * A test's result. If the first run was stopped or found a side effect, it does not show whether
@@ -177,7 +195,7 @@ const POLL_INTERVAL_MS = 100;
 /** A program runs in the folder of its file, as it would for its author. */
 function taskOf(program: StudentProgram, root: string, job: Task['job']): Task {
   const reference = `./${referenceOf(program).split('/').at(-1)}`;
-  return { reference, directory: join(root, dirname(program.main)), job };
+  return { reference, directory: join(root, dirname(program.main)), job, isGraded: true };
 }
 
 function limitsIn({ directory }: Task, { limits: { timeout, memory } }: AlgorithmTest): Limits {
@@ -189,14 +207,14 @@ function referenceOf({ main, choice }: StudentProgram): string {
 }
 
 function resultIn(
-  { program, part, test, names }: TestCase,
+  { program, part, test, names, runtime }: TestCase,
   { run, directory }: RunInFolder,
   { isRepeated = false } = {},
 ): TestResult {
   const flags = { ...test.limits, rules: part.rules, question: { name: test.problem } };
   return resultOf(test, run, {
     directory,
-    isPython: program.main.endsWith('.py'),
+    runtime,
     isRepeated,
     names,
     again: (reproduction, more) =>

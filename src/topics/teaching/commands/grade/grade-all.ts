@@ -63,7 +63,7 @@ export async function gradeAll(
   // After Ctrl-C, the programs must be stopped and their copies deleted.
   const release = context.holdInterrupts();
   try {
-    for (const part of algorithms) await tester.checkRules(part);
+    await tester.checkRules(algorithms);
     return await grade({
       jobs: scratch.cores,
       runTests: (...given) => {

@@ -7,13 +7,18 @@
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { ScratchSpace } from '../../../../commands/framework/host/context.js';
 import { bytesOf } from '../../../../support/input/bytes.js';
+import { diagnosticOf } from '../../../../support/input/diagnostic.js';
+import { quote } from '../../../../support/text/json.js';
+import { list } from '../../../../support/text/list.js';
 import { diagnose } from '../../../algorithms/algorithm/diagnose.js';
 import type { Limits } from '../../../algorithms/algorithm/limits.js';
 import type { ReplaySetting } from '../../../algorithms/analyses/replay.js';
-import { replayIsolated } from '../../../algorithms/isolation/isolate.js';
+import { performIsolatedTask, replayIsolated } from '../../../algorithms/isolation/isolate.js';
 import type { AlgorithmTask } from '../../grading/assignment.js';
 
 type CheckLimits = Pick<Limits, 'python' | 'rules' | 'signal' | 'log'>;
+
+const GENEROUS_LIMITS = { timeout: 60_000, memory: 1024 };
 
 /** @throws CommandError if the instructor's rules cannot be used for a part's tests */
 export async function checkRules(
@@ -23,9 +28,40 @@ export async function checkRules(
 ): Promise<void> {
   if (rules === undefined) return;
   for (const { setting } of tests) {
-    const oneRound = { ...setting, signatures: undefined, rounds: 1 };
+    const oneRound = {
+      ...setting,
+      properties: setting.properties ?? [],
+      signatures: undefined,
+      rounds: 1,
+    };
     await runOnce({ source: rules, reference: 'floodset', directory }, oneRound, limits);
   }
+}
+
+/**
+ * A test only checks the properties that it lists, so one that no test lists would have no effect.
+ * @param sharing all the parts that have the same rules
+ * @throws CommandError if the part's rules have such a property
+ */
+export async function checkAllListed(
+  { rules }: AlgorithmTask,
+  sharing: readonly AlgorithmTask[],
+  directory: string,
+  limits: CheckLimits,
+): Promise<void> {
+  if (rules === undefined) return;
+  const tests = sharing.flatMap((part) => part.tests);
+  const properties = tests.flatMap(({ setting }) => setting.properties ?? []);
+  const job = { kind: 'load', setting: { n: 1, f: 0, properties } } as const;
+  const task = { reference: 'floodset', directory, job };
+  const result = await performIsolatedTask(task, { ...limits, ...GENEROUS_LIMITS });
+  if (result.kind !== 'contents' || result.unchecked.length === 0) return;
+
+  const names = list(result.unchecked.map((name) => quote(name)));
+  const message = `the rules define ${names}, but no test checks that`;
+  const example = ['agreement', 'validity', 'termination', ...result.unchecked];
+  const hint = `add "properties": ${JSON.stringify(example)} to a test, or change the rules`;
+  throw new CommandError(diagnosticOf('algorithm.property', undefined, message, hint), rules);
 }
 
 /**
@@ -60,7 +96,7 @@ async function runOnce(
   limits: CheckLimits,
 ): Promise<void> {
   const execution = { inputs: new Array<number>(setting.n).fill(0), crashes: [] };
-  const generous = { ...limits, timeout: 60_000, memory: 1024 };
+  const generous = { ...limits, ...GENEROUS_LIMITS };
   const result = await replayIsolated(reference, directory, { ...setting, execution }, generous);
   if (result.kind === 'faulty') throw new CommandError(diagnose(result.fault), source);
 }

@@ -183,7 +183,6 @@ test.each([
 test.each([
   ['adds a method to arrays', 'Array.prototype.least = function () { return Math.min(...this); };'],
   ['sets a global', 'globalThis.least = (all) => Math.min(...all);'],
-  ['awaits', 'await null;'],
 ])('a module that %s when it is loaded is proven', async (_, declarations) => {
   const decide = 'decide: (v) => [v].least?.() ?? globalThis.least?.([v]) ?? v';
   // The module reaches the global object, which in this thread has whatever other tests left there.

@@ -38,9 +38,10 @@ describe('the starter files', () => {
     const [language, file, needed] = row;
     if (needed) tool(needed, context);
     expect(inShell(`sameview new ${language} -o "${file}"`, folder).exit).toBe(0);
-    const [, line] = /Test it: (.*)/.exec(readFileSync(join(folder, file), 'utf8')) ?? [];
-    // The later options win, and a smaller system saves time.
-    const { exit, output } = inShell(`${line} -n 3 -f 1 --timeout 50`, folder);
+    const [, line = ''] = /Test it: (.*)/.exec(readFileSync(join(folder, file), 'utf8')) ?? [];
+    // A smaller system saves time.
+    const smaller = line.replace(/-n \d+ -f \d+/, '-n 3 -f 1');
+    const { exit, output } = inShell(`${smaller} --timeout 50`, folder);
     expect(output).toMatch(/^proven: /m);
     expect(exit).toBe(0);
   });

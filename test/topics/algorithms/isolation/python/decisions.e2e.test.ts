@@ -41,7 +41,9 @@ test('equal decisions that print differently are an error, not a disagreement', 
 });
 
 test('without a custom property, a decision must be an input value', async () => {
-  expect(await verdict(deciding('("a", v)', 'True'))).toMatch(/^algorithm\.decision.*\('a', 1\)/);
+  expect(await verdict(deciding('("a", v)', 'True'), { properties: ['agreement'] })).toMatch(
+    /^algorithm\.decision.*\('a', 1\)/,
+  );
 });
 
 test('parameters k and values receive --agreement and --values, or keep a default', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
 import { languageOf } from '../../../../../src/topics/algorithms/engine/runtime/language.js';
-import { loadAlgorithm } from '../../../../../src/topics/algorithms/isolation/load/load.js';
+import { loadForGrading } from '../../../../../src/topics/algorithms/isolation/load/load.js';
 import { needsPython, pythonFolder } from './python.js';
 
 needsPython();
@@ -62,7 +62,12 @@ const PLACES: [Setting, string, string, string, Record<string, string>?][] = [
 ];
 
 async function load(source: string) {
-  const loaded = await loadAlgorithm(write(`defined${count++}.py`, `${source}\n`), folder);
+  const loaded = await loadForGrading(
+    write(`defined${count++}.py`, `${source}\n`),
+    folder,
+    new Map(),
+    { timeout: 30_000, memory: 1024, size: { n: 3, f: 1 } },
+  );
   const algorithm = loaded.kind === 'loaded' ? loaded.algorithm : undefined;
   return { algorithm, tested: algorithm && languageOf(algorithm).tested };
 }

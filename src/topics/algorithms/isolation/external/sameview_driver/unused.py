@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from .importer import is_user_module, user_modules
-from .load import METHODS, Definition, accepts, owner_of, untested
+from .load import METHODS, Definition, accepts, is_interface, owner_of, untested
 from .members import is_data, is_method
 from .source import parse
 
@@ -59,10 +59,10 @@ class UnusedCode:
             return untested(self._module, self._algorithm.kind)
         return [it.__name__ for it in self._algorithm.classes if it not in self._bases]
 
-    def subclasses(self) -> list[str]:
-        """Those of `other_classes` that extend a class that is tested."""
-        others = {name: vars(self._module).get(name, object) for name in self.other_classes()}
-        return [name for name, it in others.items() if issubclass(it, tuple(self._classes))]
+    def rivals(self) -> list[str]:
+        """Those of `other_classes` that implement their methods, and do not just declare them."""
+        classes = {name: vars(self._module).get(name, object) for name in self.other_classes()}
+        return [name for name, it in classes.items() if not is_interface(it)]
 
     def _is_unused_role(self, kind: type) -> bool:
         if not self._algorithm.has_roles or kind.__module__ != self._module.__name__:
@@ -72,8 +72,8 @@ class UnusedCode:
         return not (is_named or is_found_by_reflection)
 
     def flags(self) -> list[dict[str, object]]:
-        """The variables and fields that are set to True once and for all."""
-        if self._algorithm.early:
+        """The variables and fields that are set to True once and for all, and never read."""
+        if self._algorithm.early or self._is_early_denied():
             return []
         stores = list(self._stores())
         in_steps = {name_of(site.node) for site, _ in stores if site.is_in_step}
@@ -83,11 +83,18 @@ class UnusedCode:
             if site.function and not is_true
         }
         return [
-            {"name": name, "label": self._label_of(site), "isRead": self._is_read(name)}
+            {"name": name, "label": self._label_of(site)}
             for site, is_true in stores
-            if is_true and (name := name_of(site.node)) not in in_steps
+            if is_true and (name := name_of(site.node)) not in in_steps and not self._is_read(name)
             if (name, site.function) not in varying and not self._is_overridden(site)
         ]
+
+    def _is_early_denied(self) -> bool:
+        """Whether the tested file itself says `early = False`, in a place where that counts."""
+        own_classes = [it for it in self._classes if it.__module__ == self._module.__name__]
+        is_in_class = any(vars(it).get("early") is False for it in own_classes)
+        is_at_top = getattr(self._module, "early", None) is False
+        return is_in_class or (is_at_top and self._algorithm.is_set_in_file("early"))
 
     def is_early_a_field(self) -> bool:
         """Whether the setting `early` comes from the default of a field that a process changes."""

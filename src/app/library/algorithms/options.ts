@@ -1,0 +1,180 @@
+/* The one place in which the options of the functions for algorithms are validated. */
+
+import { usageError } from '../../../commands/framework/command-error.js';
+import { VALIDITIES } from '../../../kernel/model/model.js';
+import { FORGES, isByzantine } from '../../../model/failures/adversary.js';
+import { ALGORITHM_FAILURES } from '../../../model/failures/failure-kinds.js';
+import {
+  contradictionIn,
+  PROBLEM_NAMES,
+  type ProblemSetting,
+  type QuestionFields,
+  questionOf,
+} from '../../../model/problem/question.js';
+import { closest } from '../../../support/text/closest.js';
+import { quote } from '../../../support/text/json.js';
+import { list } from '../../../support/text/list.js';
+import { describe } from '../../../topics/algorithms/algorithm/describe.js';
+import { type Demands, INTEGRITY } from '../../../topics/algorithms/algorithm/property.js';
+import type { Setting } from '../../../topics/algorithms/algorithm/setting-model.js';
+import type { Request } from '../../../topics/algorithms/analyses/plan/request.js';
+import type { ReplaySetting } from '../../../topics/algorithms/analyses/replay.js';
+import type { ValenceRequest } from '../../../topics/algorithms/analyses/valence/valence.js';
+import { isOption } from '../options/unknown.js';
+
+/** The options of `refute`. Only `n` and `f` are required. */
+export interface RefuteOptions extends Request {
+  /** The problem, as `generate` takes it, or `trb`. Default: consensus. */
+  readonly problem?: ProblemSetting | 'trb' | undefined;
+}
+
+/** The options of `replay`. */
+export interface ReplayRunOptions extends ReplaySetting, Pick<RefuteOptions, 'problem'> {}
+
+/** The options of `valence`. Only `n` and `f` are required. The coin defaults to 0.5. */
+export interface ValenceOptions extends ValenceRequest, Pick<RefuteOptions, 'problem'> {}
+
+type FunctionName = 'refute' | 'replay' | 'valence' | 'expectCorrect';
+
+/** Returns what an option's value must be, or undefined if this one is valid. */
+type Rule = (value: unknown, caller: FunctionName) => string | undefined;
+
+const METHODS = ['exhaustive', 'random', 'proof'];
+
+/** For a value that the model validates, with a more exact code, or that sameview has made. */
+const ANY: Rule = () => undefined;
+const FLAG = rule('true or false', (value) => typeof value === 'boolean');
+const INTEGER = rule('an integer', Number.isInteger);
+const COUNT = rule('a positive integer', (value) => Number.isInteger(value) && Number(value) > 0);
+const LIMIT = rule('a positive number', (value) => typeof value === 'number' && value > 0);
+const NAMES = rule(
+  'a list of names',
+  (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+);
+
+/** One object can be passed to all of the functions, so each accepts the others' options. */
+const RULES: Readonly<Record<string, Rule>> = {
+  n: ANY,
+  f: ANY,
+  rounds: ANY,
+  values: ANY,
+  valueNames: NAMES,
+  failures: oneOf(ALGORITHM_FAILURES),
+  forge: oneOf(FORGES),
+  signatures: FLAG,
+  problem: oneOf([...PROBLEM_NAMES, 'trb']),
+  agreement: COUNT,
+  validity: oneOf(VALIDITIES),
+  uniform: FLAG,
+  deadline: rule('a list of rounds', Array.isArray),
+  properties: (value, caller) =>
+    NAMES(value, caller) && 'a list of names; put always and sometimes in "checks"',
+  coin: rule('at least 0 and less than 1', (value) => Number(value) >= 0 && Number(value) < 1),
+  assumeStateless: FLAG,
+  method: (value, caller) => {
+    if (caller === 'expectCorrect') return oneOf(METHODS)(value, caller);
+    const kinds = oneOf(METHODS)(Object(value).kind, caller);
+    return kinds && `an object whose kind is ${kinds}`;
+  },
+  shrinkLimit: rule('a number of executions', (value) => typeof value === 'number' && value >= 0),
+  smallest: FLAG,
+  explain: FLAG,
+  isTraced: FLAG,
+  overview: FLAG,
+  first: oneOf([0, 1]),
+  trials: COUNT,
+  seed: INTEGER,
+  limit: COUNT,
+  execution: ANY,
+  acceptUnproven: FLAG,
+  unconditional: FLAG,
+  checks: (_, caller) => (caller === 'expectCorrect' ? undefined : 'a field of the algorithm'),
+  signal: ANY,
+  timeout: LIMIT,
+  memory: LIMIT,
+  python: rule('a path', (value) => typeof value === 'string'),
+};
+
+/** The other fields of a result's `model`, which is a valid value for the options. */
+const MODEL_FIELDS = [
+  'adversary',
+  'customProperty',
+  'statedProblem',
+  'isBroadcast',
+  'keepsNames',
+  'reading',
+];
+
+/** As in the six main functions, an option may be named after its long flag. */
+const ALIASES: ReadonlyMap<string, string> = new Map([
+  ['processes', 'n'],
+  ['faulty', 'f'],
+]);
+
+/**
+ * Validates a program's options, and replaces `problem` with its parts. `null` counts as absent,
+ * and the options of the six main functions are dropped.
+ * @throws CommandError for an unknown option or value
+ */
+export function readOptions<Options extends Pick<RefuteOptions, 'problem'>>(
+  caller: FunctionName,
+  given: Options,
+): Options {
+  const { problem, ...others } = given;
+  // A model has its problem as an object. Later entries take precedence.
+  const isModelProblem = typeof problem === 'object' && problem?.validity !== undefined;
+  const entries = [isModelProblem ? problem : { problem }, others].flatMap(Object.entries);
+  const present = entries.filter(([, value]) => value !== undefined && value !== null);
+  const options = Object.fromEntries(
+    present.flatMap(([key, value]) => entryFor(caller, key, value)),
+  );
+
+  const { forge, signatures } = options as Partial<Setting>;
+  if ((forge || signatures) && !isByzantine(options))
+    throw usageError("forge and signatures require failures: 'byzantine'");
+  return withoutProblemName(options) as Options;
+}
+
+function withoutProblemName(options: QuestionFields & Demands): Demands {
+  const { problem, ...others } = options;
+  if (problem === undefined) return options;
+
+  const contradiction = contradictionIn(options);
+  if (contradiction)
+    throw usageError(
+      `the problem ${quote(problem)} requires ${contradiction.required}`,
+      `remove the option ${contradiction.field}`,
+    );
+  const properties = problem === 'trb' && [...(options.properties ?? []), INTEGRITY];
+  return { ...others, ...questionOf(options).stated, ...(properties && { properties }) };
+}
+
+/** The option under its own name, or nothing if it belongs to the six main functions. */
+function entryFor(caller: FunctionName, key: string, value: unknown): [string, unknown][] {
+  const name = ALIASES.get(key) ?? key;
+  if (MODEL_FIELDS.includes(name)) return [[name, value]];
+  if (!Object.hasOwn(RULES, name)) {
+    if (isOption(key)) return [];
+    throw unknownOption(key);
+  }
+
+  const required = RULES[name]?.(value, caller);
+  if (required) throw usageError(`${name} cannot be ${describe(value)}. It must be ${required}.`);
+  return [[name, value]];
+}
+
+function unknownOption(key: string): Error {
+  const names = Object.keys(RULES);
+  const meant = { r: 'rounds', property: 'properties' }[key] ?? closest(key, names);
+  const unknown = `unknown option ${quote(key)}`;
+  if (meant) return usageError(`${unknown}; use ${meant}`);
+  return usageError(unknown, `the options are ${names.join(', ')}`);
+}
+
+function rule(required: string, isValid: (value: unknown) => boolean): Rule {
+  return (value) => (isValid(value) ? undefined : required);
+}
+
+function oneOf(choices: readonly unknown[]): Rule {
+  return rule(list(choices.map(describe), 'or'), (value) => choices.includes(value));
+}
