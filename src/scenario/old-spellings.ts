@@ -52,6 +52,9 @@ function currentCommand(written: readonly string[]): readonly string[] {
   }
 
   const words = rest.flatMap((word) => /^(--[a-z]+)=(.*)$/s.exec(word)?.slice(1) ?? [word]);
+  if (command === 'worksheet' && words.includes('--seed') && !words.includes('--edition')) {
+    return [...written, '--edition', impliedEdition(words)];
+  }
   for (const [index, word] of words.entries()) {
     const replacement = SUBCOMMANDS.get(`${command} ${word}`);
     if (replacement) {
@@ -60,6 +63,12 @@ function currentCommand(written: readonly string[]): readonly string[] {
     }
   }
   return written;
+}
+
+/** The edition that `worksheet --seed` used to choose. */
+function impliedEdition(words: readonly string[]): string {
+  const isOnPaper = words[words.lastIndexOf('--answers') + 1] === 'paper';
+  return isOnPaper ? '3' : '2';
 }
 
 /** Splits a list such as `p0.1,p1.2`. A name may have spaces, as in `node A.2 node B.1`. */

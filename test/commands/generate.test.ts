@@ -19,7 +19,8 @@ describe('generate', () => {
       2,
     );
     expect(
-      (await sameview(`worksheet -n 5 -f 2 --strategy ${strategy} --seed 1 --solution`)).exit,
+      (await sameview(`worksheet -n 5 -f 2 --strategy ${strategy} --seed 1 --edition 2 --solution`))
+        .exit,
     ).toBe(0);
   });
 

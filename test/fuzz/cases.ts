@@ -52,7 +52,7 @@ const LINES: readonly (readonly string[])[] = [
   ['generate', '-n', '5', '-f', '3', '--from', '17', '--count', '3', '--format', 'chain'],
   ['generate', '-n', '5', '-f', '2', '--strategy', 'short', '--shard', '2/9'],
   ['check', '-n', '4', '-f', '2', '--shard', '1/3'],
-  ['worksheet', '-n', '4', '-f', '1', '--seed', '7'],
+  ['worksheet', '-n', '4', '-f', '1', '--seed', '7', '--edition', '2'],
   ['recover', '-', '--crash', 'p1', '--logged', 'm1'],
   ['recover', 'simulate', '--processes', '3', '--messages', '20', '--seed', '3'],
   ['replicate', 'duel', '--leaders', '2', '--servers', '3'],

@@ -18,7 +18,7 @@ const WRITERS: readonly string[] = [
   'expand large.proof --count 2000 -n 60 -f 58 -o new.chain',
   'draw -n 6 -f 4 --strip 0..200 --format svg -o new.svg',
   'explore -n 5 -f 3 -o new.html',
-  'worksheet -n 5 -f 3 --seed 7 --format html -o new.html',
+  'worksheet -n 5 -f 3 --seed 7 --edition 2 --format html -o new.html',
   'graph -n 4 -f 2 --export graphml -o new.graphml',
   'recover simulate --processes 5 --messages 2000 --policy uncoordinated -o new.run',
   'replicate simulate --trials 200 -o new.txt',

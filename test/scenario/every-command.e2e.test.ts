@@ -94,7 +94,7 @@ const ROWS: readonly (readonly [line: string, change?: Change | 'forbidden'])[] 
     [...MAX, 'item 1 of "bivalentInputs" is "001", expected "011"'],
   ],
   [
-    'worksheet --seed 7 --roster roster.csv -o out.md',
+    'worksheet --seed 7 --edition 2 --roster roster.csv -o out.md',
     ['roster.csv', 'Ada', 'Ann', '"Ann", expected "Ada"'],
   ],
   [

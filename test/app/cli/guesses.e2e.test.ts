@@ -77,7 +77,10 @@ test.each([
   ['draw 011 --format svg --standalone', '--standalone has no effect on the format svg'],
   ['graph -n 3 -f 1 --format svg --limit 5', '--limit has no effect on a figure'],
   ['graph -n 3 -f 1 --export dot --why', '--why has no effect with --export'],
-  ['worksheet --seed 1 --format markdown --paper letter', '--paper has no effect on the format'],
+  [
+    'worksheet --seed 1 --edition 2 --format markdown --paper letter',
+    '--paper has no effect on the format',
+  ],
 ])('an option without an effect gets a note: %s', async (line, note) => {
   expect((await run(line)).stderr).toContain(`note: ${note}`);
 });

@@ -51,7 +51,7 @@ const COMMANDS: Readonly<Record<string, readonly string[] | string>> = {
   run: ["early-floodset '011 p0@1:p1' -f 1 -r 1 --trace --why"],
   valence: ['floodset -n 3 -f 1 -r 1', "floodset '011 p0@1:p1' -f 1 --format text"],
   new: ['chain -n 3 -f 1 -o -'],
-  worksheet: ['-n 3 -f 1 --seed 1'],
+  worksheet: ['-n 3 -f 1 --seed 1 --edition 2'],
   grade: ['ASSIGNMENT SUBMISSIONS --feedback OUT'],
   explore: 'Its page builds the text in the browser; see explorer/browser/numbering.e2e.test.ts.',
   lesson: 'It reads no execution, and follows the lecture, which counts from p0.',

@@ -148,7 +148,7 @@ describe.for(REAL_SHELLS)('the shell $name', (shell) => {
   });
 
   test('passes an unquoted comma list in a form that sameview accepts', async (context) => {
-    const line = 'worksheet --exercises recovery,paxos --seed 1 --salt s';
+    const line = 'worksheet --exercises recovery,paxos --seed 1 --edition 2 --salt s';
     const [words] = callsIn(shell, [`sameview ${line}`], context);
     expect(words).toContain(shell.hasShim ? 'recovery paxos' : 'recovery,paxos');
     expect(await sameview(words!)).toEqual(await sameview(line));

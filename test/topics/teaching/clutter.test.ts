@@ -15,6 +15,7 @@ import { draws, law, slowLaw } from '../../law.js';
 const POINTS = 6;
 const ASSIGNMENT = {
   title: 'Flooding',
+  identity: 'Flooding',
   hints: 'few',
   texts: en,
   parts: [{ name: 'flood', points: POINTS, tests: [] }],

@@ -38,7 +38,10 @@ test.each([
   ['line', 'goes on from', /restarts from/g],
 ])('a blank %s form with an earlier release’s wording earns 0', async (name, earlier, current) => {
   const sheet = `-n 4 -f 1 --exercises ${name}`;
-  const { stdout: form } = await graded({}, `worksheet --seed 7 ${sheet} --format form`);
+  const { stdout: form } = await graded(
+    {},
+    `worksheet --seed 7 --edition 2 ${sheet} --format form`,
+  );
   expect(form).toMatch(current);
   const files = { 'in/ada/answer1.txt': form.replace(current, earlier) };
   expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [0] });

@@ -6,7 +6,7 @@ export type FileTree = Readonly<Record<string, string | Uint8Array>>;
 export const SHEET = '-n 3 -f 1 --exercises witness,missing';
 export const HEAD = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n';
 export const [ONE = '', TWO = ''] = (
-  await sameview(`worksheet --seed 7 ${SHEET} --solution`)
+  await sameview(`worksheet --seed 7 --edition 2 ${SHEET} --solution`)
 ).stdout.match(/sameview\/chain 1\n[^`]*/g)!;
 
 /** The first of three links has a wrong witness. */

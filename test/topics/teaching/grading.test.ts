@@ -23,7 +23,7 @@ slowLaw([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 
       ['--solution', EXERCISE_NAMES.length],
       ['', 0],
     ]) {
-      const write = `worksheet --seed ${seed} ${shared} --format form --split in ${solution}`;
+      const write = `worksheet --seed ${seed} --edition 2 ${shared} --format form --split in ${solution}`;
       const { written } = await graded(CLASS, write);
       const { totals, stdout } = await graded(
         { ...CLASS, ...written },
@@ -36,7 +36,10 @@ slowLaw([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 
 
 test('a blank form earns 0 without a review, also if processes are numbered from 1', async () => {
   const sheet = '-n 4 -f 1 --exercises view --first-process 1';
-  const { stdout: form } = await graded({}, `worksheet --seed 7 ${sheet} --format form`);
+  const { stdout: form } = await graded(
+    {},
+    `worksheet --seed 7 --edition 2 ${sheet} --format form`,
+  );
   const { points } = await graded({ 'in/ada/answer1.txt': form }, `grade 7 in ${sheet}`);
   expect(points).toEqual({ ada: [0] });
 });
@@ -60,7 +63,8 @@ test.each([
 });
 
 const CHOSEN = '--exercises chosen --difficulty easy';
-const FORM = (await graded({}, `worksheet --seed 7 ${CHOSEN} --format form --solution`)).stdout;
+const FORM = (await graded({}, `worksheet --seed 7 --edition 2 ${CHOSEN} --format form --solution`))
+  .stdout;
 
 test.each([
   ['one of two lines right', FORM.replace(': no', ': yes'), 1],
@@ -92,7 +96,7 @@ test('short answers are graded with the worksheet’s process numbering', async 
   const options = '-n 3 -f 1 --exercises view --difficulty hard';
   const { stdout } = await graded(
     {},
-    `worksheet --seed 7 ${options} --first-process 1 --format form --solution`,
+    `worksheet --seed 7 --edition 2 ${options} --first-process 1 --format form --solution`,
   );
   expect(stdout).toContain('p3');
   const files = { 'in/ada/answer1.txt': stdout };
@@ -188,5 +192,5 @@ test('the report ends with points per exercise, frequent mistakes and equal answ
 test('with a wrong --salt, nobody gets a zero and the instructor is warned', async () => {
   const { totals, stderr } = await graded(THREE, `grade 7 in ${SHEET} --salt milk --format csv`);
   expect(totals).toEqual([null, null, null]);
-  expect(stderr).toContain('the salt or the seed is probably wrong');
+  expect(stderr).toContain('are for a different worksheet');
 });

@@ -8,7 +8,7 @@ const ALL = `-n 3 --exercises ${EXERCISE_NAMES}`;
 const CUSTOM = '--process-names Ann,Ben,Cy,Di,Ed --value-names retreat,attack';
 
 async function printed(options: string): Promise<string> {
-  const { stdout, stderr, exit } = await graded({}, `worksheet --seed 7 ${options}`);
+  const { stdout, stderr, exit } = await graded({}, `worksheet --seed 7 --edition 2 ${options}`);
   expect(exit, stderr).toBe(0);
   expect(stderr).not.toContain('no effect');
   return stdout;

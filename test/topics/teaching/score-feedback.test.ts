@@ -89,7 +89,10 @@ law([anySlips, fc.nat(99), anyExercise, anyLanguage], { numRuns: draws(200) })(
   'the count in the feedback on a worksheet gives its score',
   async (slips, seed, exercise, language) => {
     const sheet = `-n 4 -f 1 --exercises ${exercise} --points 100 --partial --language ${language}`;
-    const key = await graded({}, `worksheet --seed ${seed} ${sheet} --solution --format form`);
+    const key = await graded(
+      {},
+      `worksheet --seed ${seed} --edition 2 ${sheet} --solution --format form`,
+    );
     const lines = key.stdout.trim().split('\n');
     const start = lines.findIndex((line) => /^\d/.test(line));
     const answer = [...lines.slice(0, start), ...withSlips(lines.slice(start), slips)];
@@ -137,7 +140,10 @@ test('a proof that lacks one witness keeps its partial credit', async () => {
 });
 
 test('a form without witnesses keeps its 0, because naming them is the exercise', async () => {
-  const { stdout: form } = await graded({}, `worksheet --seed 7 ${SHEET} --format form`);
+  const { stdout: form } = await graded(
+    {},
+    `worksheet --seed 7 --edition 2 ${SHEET} --format form`,
+  );
   const files = { 'in/ada/answers.txt': form.replaceAll('~p?', '~') };
   const { points } = await graded(files, `grade 7 in ${SHEET} --partial`);
   expect(points['ada']?.[0]).toBe(0);

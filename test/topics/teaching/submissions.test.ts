@@ -20,7 +20,7 @@ test.each([
   'answer1 (1).chain',
   'Aufgabe_01.txt',
 ])('a file named %s is graded as answer1, and the feedback says so', async (name) => {
-  const files = { [`in/ada/${name}`]: ONE.replace('-p', '–p'), [`in/bob-${name}`]: '111\n' };
+  const files = { [`in/ada/${name}`]: ONE.replace('-p', '–p'), [`in/bob-${name}`]: WRONG };
   const { points, text } = await graded(files, `grade 7 in ${SHEET} --feedback out`);
   expect(points).toEqual({ ada: [1, 0], bob: [0, 0] });
   expect(text('out/ada.md')).toMatch(/Note: answer1 was read from .*; read – as -/);

@@ -93,7 +93,10 @@ test.each<[string, FileTree, (number | null)[]]>([
 
 test('a short answer that wraps onto the next line needs manual review', async () => {
   const sheet = '-n 4 -f 1 --exercises view --difficulty easy';
-  const { stdout } = await graded({}, `worksheet --seed 7 ${sheet} --solution --format form`);
+  const { stdout } = await graded(
+    {},
+    `worksheet --seed 7 --edition 2 ${sheet} --solution --format form`,
+  );
   const form = stdout.replace(/ *#.*/g, '');
   const files = { 'in/ada/answer1.txt': form.replace(', ', ',\n'), 'in/bob/answer1.txt': form };
   expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [null], bob: [1] });

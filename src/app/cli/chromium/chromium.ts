@@ -49,7 +49,9 @@ export class ChromiumPage {
       // The last output can arrive after 'exit', and 'close' waits for the browser's children.
       this.#process.on('exit', () => setTimeout(() => fail(this.#errorOutput), 200).unref());
       this.#process.on('close', () => fail(this.#errorOutput));
-      signal.addEventListener('abort', () => reject(signal.reason));
+      const abort = (): void => reject(signal.reason);
+      signal.addEventListener('abort', abort);
+      this.#process.on('exit', () => signal.removeEventListener('abort', abort));
     });
     this.#ended.catch(() => undefined);
     this.#process.stderr!.setEncoding('utf8').on('data', (chunk: string) => {

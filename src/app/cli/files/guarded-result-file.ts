@@ -64,7 +64,7 @@ export class GuardedResultFile implements ResultFile {
   async #assertUnchanged(): Promise<void> {
     const found = await contentOf(this.path);
     if (found === undefined || found === this.#lastSeen) return;
-    const hint = 'give each shard its own result file';
+    const hint = 'give each command its own output file';
     throw unwritable(this.path, 'another command is writing to it', hint);
   }
 }

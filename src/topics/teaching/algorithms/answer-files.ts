@@ -49,19 +49,24 @@ export async function* alternativesIn(
   }
 }
 
-/** The files that may contain a missing answer. That includes a printout and unfamiliar code. */
+/**
+ * The files that may contain a missing answer. That includes a printout and unfamiliar code, but
+ * those come after the files that look like an algorithm.
+ */
 export async function possibleAnswerFiles(
   files: readonly NamedFile[],
   part: string,
 ): Promise<readonly NamedFile[]> {
-  const possibleFiles = [];
+  const likely = [];
+  const others = [];
   for (const file of unclaimed(files, part)) {
     const candidate = await candidateOf(file);
     const isAuxiliary = TEST_FILE.test(file.name) || /^(?:readme|licen[cs]e)\b/i.test(file.name);
-    if (isAuxiliary ? couldBeAnswer(candidate, part) : !isBlank(candidate))
-      possibleFiles.push(file);
+    if (isBlank(candidate)) continue;
+    if (couldBeAnswer(candidate, part)) likely.push(file);
+    else if (!isAuxiliary) others.push(file);
   }
-  return possibleFiles;
+  return [...likely, ...others];
 }
 
 export function isBlank({ text, unreadable }: CandidateFile): boolean {

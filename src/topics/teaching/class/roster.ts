@@ -111,6 +111,14 @@ function variantColumnNotes(
   });
 }
 
+/** Adds the students of `later` to a class. Those who are in both are taken from `later`. */
+export function mergedRoster(earlier: Roster, later: Roster): Roster {
+  const findEarlier = finderOf(earlier.students);
+  const replaced = new Set(later.students.map(findEarlier));
+  const students = [...earlier.students.filter((it) => !replaced.has(it)), ...later.students];
+  return { ...later, students, variants: Math.max(earlier.variants, later.variants) };
+}
+
 /** Formats the roster with each student's variant, so that it can be read back later. */
 export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): string {
   const hasAccounts = students.some((it) => it.account);

@@ -75,7 +75,8 @@ function markLines(
   if (wrongCode) {
     const written = quote(wrongCode.written);
     const message = `the form has the code ${written}, but this worksheet has ${code}`;
-    return { ...simpleMarking('open', 'submission.other-sheet', message), tally };
+    const opening = wrongCode.written;
+    return { ...simpleMarking('open', 'submission.other-sheet', message), tally, opening };
   }
   return {
     status: wrong.some((it) => !it.named) ? 'open' : wrong.length > 0 ? 'wrong' : 'right',

@@ -78,6 +78,11 @@ slowTest('one command writes both a valid CSV of grades and a valid JUnit report
       expect([Grade, answer1, answer2]).toEqual(['', '', '2']);
       continue;
     }
+    if (name === 'margaret') {
+      // So is an answer to another part.
+      expect([Grade, answer1, answer2]).toEqual(['', '3', '']);
+      continue;
+    }
     expect(Number(Grade)).toBe(Number(answer1) + Number(answer2));
     expect([answer1, answer2]).toEqual([
       `${name}/answer1` in WRONG ? '0' : '3',
@@ -130,7 +135,7 @@ posixTest('a submission that cannot be graded gets a row with the reason', async
   execFileSync('mkfifo', [join(folder, 'eve/answer2.chain')]);
   expect(await table()).toEqual([
     'ada | answer1 | right | 3/3',
-    'ada | answer2 | wrong | 0/2 | this is an answer to answer1',
+    'ada | answer2 | open | ?/2 | this is an answer to answer1',
     'ben | answer1 | open | ?/3 | ' +
       'answer1 was submitted 2 times: "answer1.chain" and "final-answer1.chain"',
     'ben | answer2 | wrong | 0/2 | answer2 was not submitted',
@@ -164,7 +169,7 @@ test('if a student’s folder is unreadable, the grades are left for manual revi
   ];
   const parts = ['answer1', 'answer2'].map((name) => ({ name, points: 0.1, requirements: {} }));
   const grading = gradeClass(
-    { title: 'Homework', parts, hints: 'few', texts: en },
+    { title: 'Homework', identity: 'Homework', parts, hints: 'few', texts: en },
     { files, name: 'class', reading: () => new Reading() },
   );
   let step = await grading.next();

@@ -8,15 +8,15 @@ import { sharedFolder } from '../../../folder.js';
 
 const folder = sharedFolder();
 
-test('without --seed, the worksheet prints the random seed that reproduces it', async () => {
-  const { stdout } = await sameview('worksheet --exercises chosen');
-  const [, seed] = /_Sheet (\d+)\./.exec(stdout)!;
-  expect((await sameview(`worksheet --exercises chosen --seed ${seed}`)).stdout).toBe(stdout);
+test('for standard output, a note has the options that reproduce the worksheet', async () => {
+  const { stdout, stderr } = await sameview('worksheet --exercises chosen');
+  const [options] = /--seed .*/.exec(stderr)!;
+  expect((await sameview(`worksheet --exercises chosen ${options}`)).stdout).toBe(stdout);
 });
 
 test('a Markdown worksheet’s figures are written as SVG files next to it', async () => {
   const output = join(folder, 'my sheet.md');
-  await sameview(['worksheet', '-n', '3', '-f', '1', '--seed', '1', '-o', output]);
+  await sameview([...'worksheet -n 3 -f 1 --seed 1 --edition 2 -o'.split(' '), output]);
   expect(readdirSync(folder).sort()).toEqual([
     'my sheet-1.svg',
     'my sheet-2.svg',
@@ -34,7 +34,9 @@ test.each([
   ['xml', '<?xml'],
 ])('the extension .%s selects the worksheet format', async (ending, start) => {
   const output = join(folder, `endings.${ending}`);
-  expect(await sameview(['worksheet', '--seed', '1', '-o', output])).toMatchObject({ exit: 0 });
+  expect(
+    await sameview(['worksheet', '--seed', '1', '--edition', '2', '-o', output]),
+  ).toMatchObject({ exit: 0 });
   expect(readFileSync(output, 'utf8').startsWith(start)).toBe(true);
 });
 
@@ -50,13 +52,14 @@ test.each([
 ])('with a roster, the note on --paper depends on the format %s', async (extension, isIgnored) => {
   const roster = join(folder, 'class.csv');
   writeFileSync(roster, 'name\nAda\nAlan\n');
-  const line = 'worksheet --seed 7 --exercises witness --paper letter'.split(' ');
+  const line = 'worksheet --seed 7 --edition 2 --exercises witness --paper letter'.split(' ');
   const output = join(folder, `exam.${extension}`);
   const { stderr } = await sameview([...line, '--roster', roster, '-o', output]);
   expect(stderr.includes('--paper has no effect')).toBe(isIgnored);
 });
 
-const FOR_CLASS = 'worksheet --seed 7 --salt tea -n 3 --exercises witness --roster class.csv';
+const FOR_CLASS =
+  'worksheet --seed 7 --edition 2 --salt tea -n 3 --exercises witness --roster class.csv';
 
 test.each(['-o all.tex', '--format latex --split out', '-o all.tex --split out'])(
   'with %s, one note lists the letters that LaTeX lacks, and one the accents',
@@ -79,15 +82,4 @@ test.each([
   const { exit, stderr } = await inMemory(`${FOR_CLASS} -o ${output}`, { files });
   expect(exit).toBe(0);
   expect(stderr).not.toContain('cannot typeset');
-});
-
-test.each([
-  ['--solution --split out', 'The solutions replace 1 file in out.'],
-  ['--solution --split keys', undefined],
-  ['--split out', undefined],
-])('%s has a note only if solutions replace files', async (options, note) => {
-  const files = { 'class.csv': 'name\nAda\nAlan\n', 'out/Ada.html': '', 'keys/other.html': '' };
-  const { exit, stderr } = await inMemory(`${FOR_CLASS} --format html ${options}`, { files });
-  expect(exit).toBe(0);
-  expect(/The solutions replace.*?\./.exec(stderr)?.[0]).toBe(note);
 });

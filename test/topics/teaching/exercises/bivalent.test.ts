@@ -112,7 +112,10 @@ test.each([
 const SHEET = '-n 3 -f 1 --exercises bivalent --difficulty easy --partial';
 
 test('a fixed seed always produces the same exercise', async () => {
-  const { stdout } = await graded({}, `worksheet --seed 7 ${SHEET} --solution --format form`);
+  const { stdout } = await graded(
+    {},
+    `worksheet --seed 7 --edition 2 ${SHEET} --solution --format form`,
+  );
   expect(stdout).toMatchInlineSnapshot(`
     "# (Valence: solutions)
 
@@ -127,7 +130,10 @@ test('a fixed seed always produces the same exercise', async () => {
 });
 
 test('each correct line earns credit, and only --hints all reveals the right answer', async () => {
-  const { stdout } = await graded({}, `worksheet --seed 7 ${SHEET} --solution --format form`);
+  const { stdout } = await graded(
+    {},
+    `worksheet --seed 7 --edition 2 ${SHEET} --solution --format form`,
+  );
   const files = { 'in/ada/answer1.txt': stdout.replace(': bivalent', ': 1') };
   const feedback = async (hints: string) => {
     const result = await graded(files, `grade 7 in ${SHEET} --hints ${hints} --feedback out`);

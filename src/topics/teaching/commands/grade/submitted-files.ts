@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { CommandError } from '../../../../commands/framework/command-error.js';
 import {
   type Files,
@@ -19,10 +19,25 @@ export async function listSubmittedFiles(
 ): Promise<readonly SubmittedFile[]> {
   try {
     const { kind } = await files.status(path);
-    return withoutVirtualEnvs(await (kind === 'folder' ? filesIn : filesInArchive)(files, path));
+    const all = await (kind === 'folder' ? filesIn : filesInArchive)(files, path);
+    return withoutHiddenExtras(withoutVirtualEnvs(all));
   } catch (error) {
     throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
   }
+}
+
+/**
+ * Drops the hidden files that come with other work, such as an editor's settings. One that is all a
+ * folder holds is kept, because its student would otherwise vanish from the class.
+ */
+function withoutHiddenExtras(all: readonly SubmittedFile[]): readonly SubmittedFile[] {
+  const isVisible = ({ path }: SubmittedFile): boolean => !isHidden(posix.basename(path));
+  const foldersWithWork = new Set(all.filter(isVisible).flatMap(({ path }) => foldersAbove(path)));
+  return all.filter((file) => isVisible(file) || !foldersWithWork.has(posix.dirname(file.path)));
+}
+
+function foldersAbove(path: string): readonly string[] {
+  return ['.', ...[...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index))];
 }
 
 /** Drops what `python -m venv` has created. A student's own files may be in the same folder. */
@@ -43,7 +58,7 @@ async function filesIn(
 ): Promise<readonly SubmittedFile[]> {
   const entries = await files.list(join(folder, relativePath));
   const found = entries
-    .filter((it) => !isJunkFile(it.name))
+    .filter(({ name, kind }) => !isJunkFile(name) && (kind === 'file' || !isHidden(name)))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map((entry) => entryIn(files, folder, relativePath, entry));
   return (await Promise.all(found)).flat();
@@ -100,7 +115,8 @@ async function filesInArchive(files: Files, path: string): Promise<readonly Subm
   }
   return entriesIn(path, archive.bytes).flatMap((entry) => {
     const folders = entry.name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
-    return /[/\\]$/.test(entry.name) || folders.some(isJunkFile)
+    const isJunk = folders.some(isJunkFile) || folders.slice(0, -1).some(isHidden);
+    return /[/\\]$/.test(entry.name) || isJunk
       ? []
       : [{ path: folders.join('/'), time: entry.time, read: async () => extractEntry(entry) }];
   });
@@ -137,10 +153,17 @@ function tooLarge(size: number): Invalid | undefined {
   return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes, but ${limit}`);
 }
 
-/** True for hidden, temporary and backup files that operating systems and editors create. */
-function isJunkFile(name: string): boolean {
-  return /^\.|^~\$|~$|\.bak$/i.test(name) || GENERATED.test(name);
+function isHidden(name: string): boolean {
+  return name.startsWith('.');
 }
+
+/** True for the temporary and backup files that operating systems and tools create. */
+function isJunkFile(name: string): boolean {
+  return /^~\$|~$|\.bak$/i.test(name) || HIDDEN_JUNK.test(name) || GENERATED.test(name);
+}
+
+const HIDDEN_JUNK =
+  /^\.(?:[_#~].*|git.*|DS_Store|keep|directory|localized|.*\.(?:sw.|computed))$/is;
 
 const GENERATED =
   /^(?:__MACOSX|__pycache__|node_modules|venv|site-packages|Thumbs\.db|desktop\.ini|Icon\r)$/i;

@@ -133,9 +133,9 @@ test.runIf(process.platform === 'linux')(
 
 test('after older copies are deleted, a new copy gets the highest number', async () => {
   write('.sameview-backups/2/g.csv', 'an earlier table');
-  write('g.csv', 'the latest table');
+  write('g.csv', 'Full name,Grade\n');
 
   await grade('-o g.csv');
   expect(read('.sameview-backups/2/g.csv')).toBe('an earlier table');
-  expect(read('.sameview-backups/3/g.csv')).toBe('the latest table');
+  expect(read('.sameview-backups/3/g.csv')).toBe('Full name,Grade\n');
 });

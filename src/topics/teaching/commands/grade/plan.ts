@@ -1,0 +1,58 @@
+import { resolve } from 'node:path';
+import type { Context } from '../../../../commands/framework/host/context.js';
+import { type Files, unwritable } from '../../../../commands/framework/host/files.js';
+import { type Gradebook, withGradeWarnings } from '../../grading/grade.js';
+import { type PlannedFeedback, planFeedback } from './feedback-files.js';
+import { planFilled } from './filled-gradebook.js';
+import type { GradeOptions } from './options.js';
+import type { PlannedTable } from './recorded-table.js';
+import { regrade, tablePaths } from './regrade.js';
+import { planTable } from './save-table.js';
+
+/** Everything that one run of `grade` is going to write and to say. */
+export interface GradingPlan {
+  /** The final grades, with the messages for the instructor. */
+  readonly book: Gradebook;
+  readonly feedback: PlannedFeedback | undefined;
+  /** The Moodle or Canvas export of `--gradebook`, filled in. */
+  readonly filled: PlannedTable | undefined;
+  readonly table: PlannedTable | undefined;
+}
+
+/**
+ * Applies the manual edits to the computed grades, and prepares every output. It writes nothing.
+ * @throws CommandError if an edit would be lost, or a table cannot be written
+ */
+export async function planGrading(
+  context: Context,
+  computed: Gradebook,
+  options: GradeOptions,
+): Promise<GradingPlan> {
+  const { files } = context;
+  const paths = await tablePaths(files, options);
+  const regraded = await regrade(context, computed, paths);
+
+  const feedback =
+    options.feedback === undefined
+      ? undefined
+      : await planFeedback(files, options.feedback, regraded.book);
+  const filled =
+    options.gradebook === undefined
+      ? undefined
+      : await planFilled(files, options.gradebook, regraded.book);
+  // A table in JSON includes the messages about the other files.
+  const warned = withGradeWarnings(regraded.book, feedback?.message, filled?.message);
+  const table = await planTable(files, { ...regraded, book: warned }, paths);
+
+  assertDistinct(files, [options.feedback, filled?.path, table?.path]);
+  return { book: withGradeWarnings(warned, table?.message), feedback, filled, table };
+}
+
+function assertDistinct({ directory }: Files, outputs: readonly (string | undefined)[]): void {
+  const seen = new Set<string>();
+  for (const path of outputs.filter((output) => output !== undefined)) {
+    const absolute = resolve(directory, path);
+    if (seen.has(absolute)) throw unwritable(path, 'two outputs have this name', 'rename one');
+    seen.add(absolute);
+  }
+}

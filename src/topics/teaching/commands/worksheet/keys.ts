@@ -1,0 +1,98 @@
+/*
+ * A key could be handed out in place of its worksheet or along with it, so the two are kept apart.
+ * They are told apart by their titles, which works for files that were moved or made long ago.
+ */
+
+import { dirname, extname, join } from 'node:path';
+import { usageError } from '../../../../commands/framework/command-error.js';
+import { type Files, ignoreSystemError } from '../../../../commands/framework/host/files.js';
+import { formatOf } from '../../../../commands/options/specs/output.js';
+import { fileNames, foldCase, type Student } from '../../class/student.js';
+import { LANGUAGES } from '../../texts/languages.js';
+import { bytesAt } from '../grade/recorded-table.js';
+import { EXTENSIONS, FORMATS } from './document.js';
+import type { WorksheetOptions } from './request.js';
+
+/**
+ * @param students those who get a file with `--split`
+ * @throws CommandError if a key would replace a worksheet, or share a folder with the students' ones
+ */
+export async function assertKeysApart(
+  files: Files,
+  options: WorksheetOptions,
+  students: readonly Student[],
+): Promise<void> {
+  const { output, split, solution } = options;
+  // A question bank always includes its answers.
+  if (formatOf(FORMATS, options) === 'moodle') return;
+  if (!solution) return split === undefined ? undefined : assertNoKeyIn(files, split);
+
+  if (output !== '-' && (await kindOf(files, output)) === 'other') {
+    throw usageError(
+      `${output} is not a key, so it may be the students' worksheet`,
+      'choose another name for the key, or delete that file',
+    );
+  }
+  if (split !== undefined) await assertNoSheetIn(files, split, students);
+  if (output !== '-') await assertNoSheetIn(files, dirname(output), students);
+}
+
+async function assertNoKeyIn(files: Files, folder: string): Promise<void> {
+  for (const name of await documentsIn(files, folder)) {
+    const path = join(folder, name);
+    if ((await kindOf(files, path)) !== 'key') continue;
+    throw usageError(
+      `${path} is a key, so the students' worksheets cannot go into that folder`,
+      'choose another folder for --split, or move the key',
+    );
+  }
+}
+
+async function assertNoSheetIn(
+  files: Files,
+  folder: string,
+  students: readonly Student[],
+): Promise<void> {
+  const stems = new Set(fileNames(students, 'sheet', 'pdf').map(stemOf));
+  for (const name of await documentsIn(files, folder)) {
+    const path = join(folder, name);
+    if (!stems.has(stemOf(name)) || (await kindOf(files, path)) !== 'other') continue;
+    throw usageError(
+      `${path} may be a student's worksheet, so the key cannot go into that folder`,
+      'choose another folder for the key',
+    );
+  }
+}
+
+async function documentsIn(files: Files, folder: string): Promise<readonly string[]> {
+  const entries = (await files.list(folder).catch(ignoreSystemError)) ?? [];
+  const extensions = Object.values(EXTENSIONS).filter((it) => it !== EXTENSIONS.moodle);
+  return entries
+    .map(({ name }) => name)
+    .filter((name) => extensions.includes(extname(name).slice(1)));
+}
+
+function stemOf(name: string): string {
+  return foldCase(name.slice(0, -extname(name).length));
+}
+
+/** Returns undefined if there is no such file, or if it is empty. */
+async function kindOf(files: Files, path: string): Promise<'key' | 'other' | undefined> {
+  const bytes = await bytesAt(files, path);
+  if (!bytes?.length) return undefined;
+  return KEY_TITLE.test(new TextDecoder().decode(bytes)) ? 'key' : 'other';
+}
+
+/** The end of a key's title in any language and format. A PDF may have it in hexadecimal UTF-16. */
+const KEY_TITLE = new RegExp(
+  Object.values(LANGUAGES)
+    .map(({ head }) => head.solutions(''))
+    .flatMap((ending) => [`${ending}(?:[):}]|</title>|$)`, `/Title <\\w+${hexOf(ending)}>`])
+    .join('|'),
+  'm',
+);
+
+function hexOf(text: string): string {
+  const units = Array.from(text, (character) => character.charCodeAt(0));
+  return units.map((unit) => unit.toString(16).padStart(4, '0').toUpperCase()).join('');
+}

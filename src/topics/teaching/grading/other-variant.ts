@@ -1,0 +1,94 @@
+import { executionKey } from '../../../model/notation/same-execution.js';
+import { addToGroup, groupBy } from '../../../support/collections/groups.js';
+import type { Part } from './assignment.js';
+import { type Grade, NO_CREDIT, simpleMarking } from './grade.js';
+import { fittingAnswers, isForOtherSheet, type Regrade } from './other-edition.js';
+
+/** Whether an answer to a worksheet is about other executions than its exercise. */
+export function missesExercise(grade: Grade): boolean {
+  return isSheetAnswer(grade) && isForOtherSheet(grade);
+}
+
+function isSheetAnswer({ part, file }: Grade): boolean {
+  return part?.isOnSheet === true && file !== undefined;
+}
+
+/** A student's grades, and the variant (from 1) that explains most of the answers, if any. */
+interface ReviewedGrades {
+  readonly grades: readonly Grade[];
+  readonly fittingVariant?: number;
+}
+
+/** How many variants are graded in full for one student. Several may start alike. */
+const MAX_CANDIDATES = 3;
+
+/**
+ * Finds the variant that a student has answered in place of their own. Grading against each variant
+ * would take quadratic time in a class, so candidates are looked up by how their exercises start.
+ */
+export class VariantFinder {
+  /** The indices of the variants, by a part's name and its first execution or its form's code. */
+  readonly #byOpening = new Map<string, number[]>();
+
+  constructor(readonly variants: readonly (readonly Part[])[]) {
+    for (const [index, parts] of variants.entries())
+      for (const part of parts.filter(({ isOnSheet }) => isOnSheet))
+        for (const opening of new Set(openingsOf(part)))
+          addToGroup(this.#byOpening, `${part.name} ${opening}`, index);
+  }
+
+  /** Leaves each answer to another worksheet open, and names the variant that it fits. */
+  async review(grades: readonly Grade[], regrade: Regrade): Promise<ReviewedGrades> {
+    const misses = grades.filter(missesExercise).length;
+    if (misses === 0) return { grades };
+
+    // Two exercises can start alike, so one that seems to be the student's own may not be.
+    const isDoubtful = misses > 1 ? isSheetAnswer : missesExercise;
+    const reviewed = (grade: Grade): Grade => (isDoubtful(grade) ? leftOpen(grade) : grade);
+    const half = grades.filter(isSheetAnswer).length / 2;
+    for (const index of this.#candidates(grades)) {
+      const exercises = this.variants[index]?.filter(({ isOnSheet }) => isOnSheet) ?? [];
+      const fitting = await fittingAnswers(grades, exercises, regrade);
+      if (fitting.length <= half) continue;
+
+      const fittingVariant = index + 1;
+      const review = (grade: Grade): Grade =>
+        fitting.includes(grade) ? answerToVariant(grade, fittingVariant) : reviewed(grade);
+      return { grades: grades.map(review), fittingVariant };
+    }
+    return { grades: grades.map(reviewed) };
+  }
+
+  /** The variants that start like most of the answers that miss, the best one first. */
+  #candidates(grades: readonly Grade[]): readonly number[] {
+    const keys = grades.flatMap(({ part, opening }) => (opening ? `${part?.name} ${opening}` : []));
+    const votes = keys.flatMap((key) => this.#byOpening.get(key) ?? []);
+    return [...groupBy(votes, (index) => index)]
+      .filter(([, { length }]) => length > keys.length / 2)
+      .sort(([, a], [, b]) => b.length - a.length)
+      .slice(0, MAX_CANDIDATES)
+      .map(([index]) => index);
+  }
+}
+
+function openingsOf(part: Part): readonly string[] {
+  if ('codes' in part) return part.codes;
+  const { from, model } = 'requirements' in part ? part.requirements : {};
+  return from && model?.rounds !== undefined ? [executionKey(from, model.rounds)] : [];
+}
+
+/** Leaves a wrong answer open. Its partial credit becomes a proposal. */
+export function leftOpen(grade: Grade): Grade {
+  if (grade.status !== 'wrong') return grade;
+  return {
+    ...grade,
+    status: 'open',
+    proposedShare: (grade.part?.isPartial && grade.share) || undefined,
+  };
+}
+
+function answerToVariant(grade: Grade, variant: number): Grade {
+  // Students read this message, so it does not say who has that variant.
+  const message = `the answer fits variant ${variant} of this worksheet`;
+  return { ...grade, ...simpleMarking('open', 'submission.other-sheet', message), ...NO_CREDIT };
+}
