@@ -12,9 +12,10 @@ import {
   type Attributes,
   attributesFrom,
   causeId,
-  instanceOf,
-  isAnswered,
+  factsOf,
+  processOf,
   spanId,
+  type TracedProcess,
   type TracedSpan,
 } from './traced-span.js';
 
@@ -55,13 +56,13 @@ export function spanOfPython(span: PythonSpan, source?: string): TracedSpan {
   return {
     id: spanId(context.trace_id, context.span_id),
     causes: causes.flatMap((it) => causeId(it.context.trace_id, it.context.span_id)),
-    ...processOf(mapOf(resource?.attributes ?? resource), source),
+    process: printingProcess(mapOf(resource?.attributes ?? resource), source),
     kind: span.kind.replace('SpanKind.', '').toLowerCase(),
     name: span.name,
     start: timeOf(span.start_time),
-    end: timeOf(span.end_time),
+    duration: timeOf(span.end_time) - timeOf(span.start_time),
     events: (span.events ?? []).map(({ name, timestamp }) => ({ name, time: timeOf(timestamp) })),
-    isAnswered: isAnswered(mapOf(span.attributes), span.status?.status_code === 'ERROR'),
+    ...factsOf(mapOf(span.attributes), span.status?.status_code === 'ERROR'),
   };
 }
 
@@ -89,13 +90,13 @@ export function spanOfGo(span: GoSpan, source?: string): TracedSpan | undefined 
   return {
     id: spanId(span.SpanContext.TraceID, span.SpanContext.SpanID),
     causes: causes.flatMap((it) => causeId(it?.TraceID, it?.SpanID)),
-    ...processOf(attributes(span.Resource), source),
+    process: printingProcess(attributes(span.Resource), source),
     kind: KINDS[span.SpanKind - 1] ?? '',
     name: span.Name,
     start: timeOf(span.StartTime),
-    end: timeOf(span.EndTime),
+    duration: timeOf(span.EndTime) - timeOf(span.StartTime),
     events: (span.Events ?? []).map((it) => ({ name: it.Name, time: timeOf(it.Time) })),
-    isAnswered: isAnswered(attributes(span.Attributes), span.Status?.Code === 'Error'),
+    ...factsOf(attributes(span.Attributes), span.Status?.Code === 'Error'),
   };
 }
 
@@ -119,31 +120,30 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
   const parent = span.parentSpanContext ?? { traceId: span.traceId, spanId: span.parentId };
   const causes = [parent, ...(span.links ?? []).map((it) => it.context)];
   const toBigInt = (it: number) => BigInt(Math.round(it));
-  const start = 1000n * toBigInt(span.timestamp);
   return {
     id: spanId(span.traceId, span.id),
     causes: causes.flatMap((it) => causeId(it?.traceId, it?.spanId)),
-    ...processOf(mapOf(span.resource?.attributes), source),
+    process: printingProcess(mapOf(span.resource?.attributes), source),
     kind: KINDS[span.kind] ?? '',
     name: span.name,
-    start,
-    end: start + toBigInt(1000 * span.duration),
+    start: 1000n * toBigInt(span.timestamp),
+    duration: toBigInt(1000 * span.duration),
     events: (span.events ?? []).map(({ name, time }) => ({
       name,
       time: toBigInt(time[0]!) * 10n ** 9n + toBigInt(time[1]!),
     })),
     // Status code 2 means an error.
-    isAnswered: isAnswered(mapOf(span.attributes), span.status?.code === 2),
+    ...factsOf(mapOf(span.attributes), span.status?.code === 2),
   };
 }
 
 /** Node numbers the span kinds from 0, and Go from 1. */
-const KINDS = ['internal', 'server', 'client'];
+const KINDS = ['internal', 'server', 'client', 'producer', 'consumer'];
 
 /** A process prints its own spans, so its container identifies it. */
-function processOf(resource: Attributes, source: string | undefined) {
-  const service = String(resource.get('service.name') ?? source ?? 'unknown service');
-  return { service, instance: instanceOf(resource) || (source ?? '') };
+function printingProcess(resource: Attributes, source = ''): TracedProcess {
+  const { namespace, service, instance } = processOf(resource);
+  return { namespace, service: service || source, instance: instance || source };
 }
 
 function mapOf(attributes: Optional<object>): Attributes {

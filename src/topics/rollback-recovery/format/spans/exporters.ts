@@ -78,7 +78,7 @@ export const EXPORTERS: readonly Exporter[] = [
   exporter(
     zipkinSchema,
     singleSpan(spanOfZipkin),
-    (it) => has(it, 'traceId', 'id') && ('localEndpoint' in it || 'kind' in it),
+    (it) => has(it, 'traceId', 'id') && ['localEndpoint', 'kind', 'tags'].some((key) => key in it),
   ),
 ];
 

@@ -2,9 +2,10 @@ import { anything, dictionary, type Infer, list, microseconds, record, text } fr
 import {
   type Attributes,
   attributesFrom,
-  instanceOf,
-  isAnswered,
+  causeId,
+  factsOf,
   type PlaceInList,
+  processOf,
   spanId,
   type TracedSpan,
 } from './traced-span.js';
@@ -16,7 +17,7 @@ const spanSchema = record(
   {
     traceID: text,
     operationName: text,
-    references: list(record({ spanID: text }, { traceID: text })),
+    references: list(record({}, { spanID: text, traceID: text })),
     tags,
     logs: list(record({ timestamp: microseconds }, { fields: tags })),
   },
@@ -50,13 +51,12 @@ function tracedSpan(span: WrittenSpan, process: Process, place: PlaceInList): Tr
   const isError = tags.get('otel.status_code') === 'ERROR' || String(tags.get('error')) === 'true';
   return {
     id: spanId(span.traceID, span.spanID),
-    causes: (span.references ?? []).map((it) => spanId(it.traceID ?? span.traceID, it.spanID)),
-    service: process.serviceName ?? 'unknown service',
-    instance: instanceOf(tagsOf(process.tags)),
+    causes: (span.references ?? []).flatMap((it) => causeId(it.traceID ?? span.traceID, it.spanID)),
+    process: { ...processOf(tagsOf(process.tags)), service: process.serviceName ?? '' },
     kind: String(tags.get('span.kind')).toLowerCase(),
     name: span.operationName ?? '',
     start: 1000n * BigInt(span.startTime),
-    end: 1000n * (BigInt(span.startTime) + BigInt(span.duration)),
+    duration: 1000n * BigInt(span.duration),
     events: (span.logs ?? []).map(({ timestamp, fields }) => {
       const texts = tagsOf(fields);
       return {
@@ -64,7 +64,7 @@ function tracedSpan(span: WrittenSpan, process: Process, place: PlaceInList): Tr
         time: 1000n * BigInt(timestamp),
       };
     }),
-    isAnswered: isAnswered(tags, isError),
+    ...factsOf(tags, isError),
     place,
   };
 }

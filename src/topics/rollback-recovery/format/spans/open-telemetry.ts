@@ -12,10 +12,11 @@ import {
   type Attributes,
   attributesFrom,
   causeId,
-  instanceOf,
-  isAnswered,
+  factsOf,
   type PlaceInList,
+  processOf,
   spanId,
+  type TracedProcess,
   type TracedSpan,
 } from './traced-span.js';
 
@@ -39,7 +40,7 @@ const spanSchema = record(
     kind: numberOrName,
     attributes: keyValues,
     events: list(record({ timeUnixNano: nanoseconds }, { name: text })),
-    links: list(record({ spanId: text }, { traceId: text })),
+    links: list(record({}, { spanId: text, traceId: text })),
     status: record({}, { code: anything }),
   },
 );
@@ -67,6 +68,7 @@ type WrittenSpan = Infer<typeof spanSchema>;
 const KINDS: ReadonlyMap<string, string> = new Map([
   ['2', 'server'],
   ['3', 'client'],
+  ['5', 'consumer'],
 ]);
 
 export function* spansOfOpenTelemetry(json: OpenTelemetryExport): Generator<TracedSpan> {
@@ -79,33 +81,32 @@ export function* spansOfResource(
   json: Infer<typeof resourceSpansSchema>,
   pointer: string,
 ): Generator<TracedSpan> {
-  const attributes = attributesOf(json.resource?.attributes);
+  const process = processOf(attributesOf(json.resource?.attributes));
   for (const field of ['scopeSpans', 'instrumentationLibrarySpans'] as const)
     for (const [s, { spans }] of (json[field] ?? []).entries()) {
       const list = `${pointer}/${field}/${s}/spans`;
       for (const [index, span] of (spans ?? []).entries())
-        yield tracedSpan(span, attributes, { list, index });
+        yield tracedSpan(span, process, { list, index });
     }
 }
 
-function tracedSpan(span: WrittenSpan, resource: Attributes, place: PlaceInList): TracedSpan {
+function tracedSpan(span: WrittenSpan, process: TracedProcess, place: PlaceInList): TracedSpan {
   const { traceId, parentSpanId } = span;
-  const links = (span.links ?? []).map((it) => spanId(it.traceId ?? traceId, it.spanId));
+  const links = (span.links ?? []).flatMap((it) => causeId(it.traceId ?? traceId, it.spanId));
   const [kind, code] = [String(span.kind), span.status?.code];
   return {
     id: spanId(traceId, span.spanId),
     causes: [...causeId(traceId, parentSpanId), ...links],
-    service: String(resource.get('service.name') ?? 'unknown service'),
-    instance: instanceOf(resource),
+    process,
     kind: KINDS.get(kind) ?? kind.replace('SPAN_KIND_', '').toLowerCase(),
     name: span.name ?? '',
     start: BigInt(span.startTimeUnixNano),
-    end: BigInt(span.endTimeUnixNano),
+    duration: BigInt(span.endTimeUnixNano) - BigInt(span.startTimeUnixNano),
     events: (span.events ?? []).map((it) => ({
       name: it.name ?? '',
       time: BigInt(it.timeUnixNano),
     })),
-    isAnswered: isAnswered(
+    ...factsOf(
       attributesOf(span.attributes),
       code === 2 || code === '2' || code === 'STATUS_CODE_ERROR',
     ),

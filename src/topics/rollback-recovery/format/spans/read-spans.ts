@@ -11,13 +11,16 @@ import { LINE_FEED, MAX_LINE_BYTES } from '../../../../support/input/lines.js';
 import type { Reader } from '../../../../support/input/reader.js';
 import { catchTimeout } from '../../../../support/input/time-limit.js';
 import { count, groupedCount, plural } from '../../../../support/text/count.js';
+import { visible } from '../../../../support/text/escape.js';
 import { quote } from '../../../../support/text/json.js';
+import type { RunFault } from '../../run-fault.js';
 import { CHECKPOINT, checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { printedAsJson } from './console.js';
 import { ESCAPE, type ExportPart, ExportSplitter } from './documents.js';
 import { exportsIn, SUPPORTED, textExport, unknownExport } from './exporters.js';
-import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
+import { type RunOfSpans, runOfSpans } from './run-of-spans.js';
+import { type StoredSpan, StoredSpans } from './stored-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
 /** Larger exports would exceed Node's default memory limit. */
@@ -74,27 +77,29 @@ export class SpansReader implements Reader<RunResult> {
   end(): RunResult {
     const fault = this.#read(this.#splitter.end());
     if (fault) return fault;
-    if (this.#spans.all.length === 0) {
-      const message = `the export has no spans${this.#untimedSpans > 0 ? ' with timestamps' : ''}`;
-      return (
-        this.#unsupported ??
-        this.#firstError ??
-        invalid('spans.empty', startOf(1), message, SUPPORTED)
-      );
-    }
     return catchTimeout(startOf, () => {
-      this.#spans.close();
-      return this.#resultOf(runOfSpans(this.#spans));
+      const set = this.#spans.close();
+      this.#untimedSpans += set.untimed;
+      return set.spans.length === 0 ? this.#noSpans() : this.#resultOf(runOfSpans(set));
     });
+  }
+
+  #noSpans(): Invalid {
+    const message = `the export has no spans${this.#untimedSpans > 0 ? ' with timestamps' : ''}`;
+    return (
+      this.#unsupported ??
+      this.#firstError ??
+      invalid('spans.empty', startOf(1), message, SUPPORTED)
+    );
   }
 
   #read(parts: Iterable<ExportPart>): Invalid | undefined {
     for (const part of parts) {
-      if (part.kind === 'text' && this.#spans.all.length === 0)
+      if (part.kind === 'text' && this.#spans.size === 0)
         this.#unsupported ??= textExport(readableText(part.text), startOf(part.line));
       const fault = part.kind === 'text' ? this.#skip(part) : this.#readDocument(part);
       if (fault) return fault;
-      if (this.#spans.all.length > this.maxSpans) return this.#tooManySpans(part.line);
+      if (this.#spans.size > this.maxSpans) return this.#tooManySpans(part.line);
     }
     return undefined;
   }
@@ -171,7 +176,9 @@ export class SpansReader implements Reader<RunResult> {
   #resultOf(found: RunOfSpans): RunResult {
     const { run, names, events } = found;
     const notes = [...notesOn(found), ...this.#skippedNotes()];
-    const error = rejectRun(run, (fault) => this.#positionOf(blamedEvent(fault, events)!.span));
+    const placeOf = (fault: RunFault): Position =>
+      this.#positionOf(blamedEvent(fault, events)!.span);
+    const error = rejectRun(run, placeOf, names.map(visible), 'this message');
     return error ?? { kind: 'run', run, names, notes };
   }
 

@@ -1,32 +1,50 @@
 import type { Optional } from './schema.js';
 
 /**
- * A span in a distributed trace: work that a service did from `start` to `end`, by its own clock. A
- * client span starts by sending a request and ends by receiving the response. A server span starts
- * by receiving the request and ends by sending the response.
+ * A record of a span in a distributed trace: work that a service did from `start` on, by its own
+ * clock. A client span starts by sending a request and ends by receiving the response. A server
+ * span starts by receiving the request and ends by sending the response.
+ *
+ * Zipkin may report a span in several records, each of which has only some of its fields.
  */
-export interface TracedSpan {
+export interface TracedSpan extends SpanFacts {
   /** An id that is unique across traces, as built by `spanId`. */
   readonly id: string;
   /** The spans that this one follows from: its parent and its linked spans. */
   readonly causes: readonly string[];
-  readonly service: string;
-  /** Distinguishes the processes of a service. Empty if the export does not distinguish them. */
-  readonly instance: string;
-  /** Only the kinds `client` and `server` are significant. */
+  readonly process: TracedProcess;
+  /** Only `client`, `server` and `consumer` are significant. Empty if the record has none. */
   readonly kind: string;
   readonly name: string;
   /** In nanoseconds, like all times. */
-  readonly start: bigint;
-  readonly end: bigint;
+  readonly start: bigint | undefined;
+  readonly duration: bigint | undefined;
   readonly events: readonly SpanEvent[];
-  /** Whether a client received a response rather than giving up. */
-  readonly isAnswered: boolean;
   /** In Zipkin, a server span may share the id of its client span, which is then its cause. */
   readonly mayShareId?: boolean | undefined;
   /** Omitted if the span is the whole value that was read. */
   readonly place?: PlaceInList;
 }
+
+/** One instance of a service. A field is empty if the export does not have it. */
+export interface TracedProcess {
+  readonly namespace: string;
+  readonly service: string;
+  /** Distinguishes the processes of a service. */
+  readonly instance: string;
+  /** In Zipkin, this distinguishes the processes at one address. */
+  readonly port?: string;
+}
+
+/** What a span's attributes say about its messages. */
+export interface SpanFacts {
+  /** A client's call ended with a status from the server, or else with an error, or neither. */
+  readonly status: 'response' | 'error' | undefined;
+  readonly operation: MessagingOperation | undefined;
+}
+
+/** The operation types of OpenTelemetry's messaging conventions that send or receive. */
+export type MessagingOperation = 'publish' | 'receive' | 'process' | 'settle';
 
 /** A list item in a document: the JSON pointer to the list, and the index (−1 if there is none). */
 export interface PlaceInList {
@@ -51,10 +69,33 @@ export function attributesFrom(pairs: readonly (readonly [string, unknown])[] = 
 /** Attributes that distinguish the processes of a service, most reliable first. */
 const INSTANCE = ['service.instance.id', 'k8s.pod.name', 'host.name', 'hostname'];
 
-export function instanceOf(attributes: Attributes): string {
-  const name = INSTANCE.find((it) => attributes.has(it));
-  return name === undefined ? '' : String(attributes.get(name));
+export function processOf(attributes: Attributes): TracedProcess {
+  const text = (key = ''): string => String(attributes.get(key) ?? '');
+  return {
+    namespace: text('service.namespace'),
+    service: text('service.name'),
+    instance: text(INSTANCE.find((key) => attributes.has(key))),
+  };
 }
+
+export function factsOf(attributes: Attributes, isError: boolean): SpanFacts {
+  const type = attributes.get('messaging.operation.type') ?? attributes.get('messaging.operation');
+  const failure = isError ? 'error' : undefined;
+  return {
+    status: hasServerStatus(attributes) ? 'response' : failure,
+    operation: OPERATIONS.get(type),
+  };
+}
+
+/** Each version of the conventions has its own names. */
+const OPERATIONS: ReadonlyMap<unknown, MessagingOperation> = new Map([
+  ['publish', 'publish'],
+  ['send', 'publish'],
+  ['receive', 'receive'],
+  ['process', 'process'],
+  ['deliver', 'process'],
+  ['settle', 'settle'],
+]);
 
 const HTTP_STATUS = ['http.response.status_code', 'http.status_code'];
 
@@ -71,9 +112,8 @@ const RPC_STATUS = [
 const CLIENT_SIDE = /^(?:1|4|14|cancell?ed|deadline_?exceeded|unavailable)$/i;
 
 /** An error without a server status originated in the client, as a timeout does. */
-export function isAnswered(attributes: Attributes, isError: boolean): boolean {
+function hasServerStatus(attributes: Attributes): boolean {
   return (
-    !isError ||
     HTTP_STATUS.some((key) => attributes.has(key)) ||
     RPC_STATUS.some((key) => attributes.has(key) && !CLIENT_SIDE.test(String(attributes.get(key))))
   );

@@ -1,10 +1,21 @@
-import { type Infer, list, microseconds, object, record, text } from './schema.js';
 import {
+  anything,
+  type Infer,
+  list,
+  microseconds,
+  type Optional,
+  object,
+  record,
+  text,
+} from './schema.js';
+import {
+  type Attributes,
   attributesFrom,
   causeId,
-  instanceOf,
-  isAnswered,
+  factsOf,
+  processOf,
   spanId,
+  type TracedProcess,
   type TracedSpan,
 } from './traced-span.js';
 
@@ -17,36 +28,46 @@ export const zipkinSchema = record(
     kind: text,
     timestamp: microseconds,
     duration: microseconds,
-    localEndpoint: record({}, { serviceName: text, ipv4: text, ipv6: text }),
+    localEndpoint: record({}, { serviceName: text, ipv4: text, ipv6: text, port: anything }),
     annotations: list(record({ timestamp: microseconds, value: text })),
     tags: object,
   },
 );
 
-/**
- * Returns undefined for a span without any time. A span with neither its own timestamp nor a kind
- * only adds to a span that was reported earlier. A call without a duration is unanswered.
- */
-export function spanOfZipkin(span: Infer<typeof zipkinSchema>): TracedSpan | undefined {
-  const { traceId, parentId, localEndpoint: endpoint } = span;
-  const time = span.timestamp ?? span.annotations?.[0]?.timestamp;
-  if (time === undefined) return undefined;
-  const isAddition = typeof span.timestamp !== 'number' && !span.kind;
+type ZipkinSpan = Infer<typeof zipkinSchema>;
+
+export function spanOfZipkin(span: ZipkinSpan): TracedSpan {
+  const { traceId, parentId } = span;
   const tags = attributesFrom(Object.entries(span.tags ?? {}));
   return {
-    id: spanId(traceId, isAddition ? `${span.id} addition` : span.id),
-    causes: isAddition ? [] : causeId(traceId, parentId),
+    id: spanId(traceId, span.id),
+    causes: causeId(traceId, parentId),
     mayShareId: span.kind === 'SERVER',
-    service: endpoint?.serviceName ?? 'unknown service',
-    instance: endpoint?.ipv4 ?? endpoint?.ipv6 ?? instanceOf(tags),
+    process: processAt(span.localEndpoint, tags),
     kind: span.kind?.toLowerCase() ?? '',
-    name: isAddition ? '' : (span.name ?? ''),
-    start: 1000n * BigInt(time),
-    end: 1000n * (BigInt(time) + BigInt(span.duration ?? 0)),
+    name: span.name ?? '',
+    start: nanoseconds(span.timestamp),
+    duration: nanoseconds(span.duration),
     events: (span.annotations ?? []).map((it) => ({
       name: it.value,
       time: 1000n * BigInt(it.timestamp),
     })),
-    isAnswered: typeof span.duration === 'number' && isAnswered(tags, tags.has('error')),
+    ...factsOf(tags, tags.has('error')),
   };
+}
+
+/** OpenTelemetry's exporters write no port, but tag each span with the id of its instance. */
+function processAt(endpoint: ZipkinSpan['localEndpoint'], tags: Attributes): TracedProcess {
+  const { namespace, instance } = processOf(tags);
+  const address = endpoint?.ipv4 ?? endpoint?.ipv6;
+  return {
+    namespace,
+    service: endpoint?.serviceName ?? '',
+    instance: address ?? instance,
+    port: String(tags.get('service.instance.id') ?? (endpoint?.port || '')),
+  };
+}
+
+function nanoseconds(microseconds: Optional<number>): bigint | undefined {
+  return typeof microseconds === 'number' ? 1000n * BigInt(microseconds) : undefined;
 }

@@ -169,7 +169,7 @@ test.each([0, 2])('a duplicate key is rejected, with an indent of %i', async (in
 
 test('a Zipkin call without a duration has no response message', async () => {
   const [call, work] = SPANS.map(zipkin);
-  const spans = [{ ...call, duration: null }, work, { ...call, timestamp: null }];
+  const spans = [{ ...call, duration: null }, work, { ...call, id: 'f', timestamp: null }];
   expect(await told(JSON.stringify(spans))).toMatch(/web: m1!\n.*1 span without timestamps/s);
 });
 
