@@ -142,14 +142,14 @@ describe("a log's mapping", () => {
       '{"event":"append","node":"a","index":1,"term":1,"cmd":"x=5"}',
     ].join('\n'),
   );
-  const trace = (fields: object) => {
+  const trace = (fields: object, path = log) => {
     const format = { format: 'sameview/replication-trace', version: 1, protocol: 'raft' };
     const header = JSON.stringify({ ...format, servers: ['a'], mapping: { fields } });
-    return sameview(`replicate trace ${log} --header ${write('header.json', header)}`);
+    return sameview(`replicate trace ${path} --header ${write('header.json', header)}`);
   };
 
-  test('claims nothing about commands that it does not find', async () => {
-    const { exit, stdout } = await trace({ server: 'node', value: 'command' });
+  test('claims nothing about commands that it does not map', async () => {
+    const { exit, stdout } = await trace({ server: 'node' });
     expect([exit, stdout]).toEqual([0, expect.stringContaining('Not checked without "value"')]);
     expect(stdout).not.toContain('executed commands');
 
@@ -159,11 +159,18 @@ describe("a log's mapping", () => {
   });
 
   test.each([
-    [{ server: 'node', vaule: 'cmd' }, 0, /"vaule".*nearest known key is "value"/],
-    [{ servr: 'node' }, 2, /"servr".*nearest known key is "server"/],
-  ])('names the unknown key in %j', async (fields, code, note) => {
-    const { exit, stdout } = await trace(fields);
-    expect([exit, stdout]).toEqual([code, expect.stringMatching(note)]);
+    [{ server: 'node', vaule: 'cmd' }, /"vaule".*nearest known key is "value"/s],
+    [{ servr: 'node' }, /"servr".*nearest known key is "server"/s],
+    [{ server: 'node', value: 'command' }, /:2:1: .*"command", which no event has/s],
+    [{ server: 'node', 'append.value': 'op', value: 'cmd' }, /"op", which no event has/s],
+  ])('is an error with the fields %j', async (fields, message) => {
+    const { exit, stdout, stderr } = await trace(fields);
+    expect([exit, stdout + stderr]).toEqual([2, expect.stringMatching(message)]);
+  });
+
+  test('may map a value if the log has only elections', async () => {
+    const elections = write('elections.log', '{"event":"lead","node":"a","term":1}');
+    expect((await trace({ server: 'node', value: 'cmd' }, elections)).exit).toBe(0);
   });
 });
 

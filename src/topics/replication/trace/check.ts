@@ -58,13 +58,7 @@ export async function newReader(settings: TraceSettings, isRecording = false) {
 
 export async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {
   const result = await read<ReadTrace>(chunks, () => reader);
-  // An unknown key may be why a field or every event is missing.
-  const withUnknownKeys = (diagnostic: Diagnostic): Diagnostic => {
-    const hint = [diagnostic.hint ?? [], reader.mappingRemarks].flat().join('\n');
-    return hint === '' ? diagnostic : { ...diagnostic, hint };
-  };
-  if (result.kind === 'invalid')
-    return { ...result, diagnostic: withUnknownKeys(result.diagnostic) };
+  if (result.kind === 'invalid') return result;
   const { verifier: judge, skipped: passedOver, header } = reader;
   const withRemarks = (unchecked: readonly string[]) => {
     const remarks = [...reader.remarks, ...unchecked];
@@ -75,7 +69,7 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   if (judge === undefined) throw new Error('a trace was read that has no header');
   const { summary } = judge.checker;
   if (summary.events === 0) {
-    const diagnostic = withUnknownKeys(passedOver.whyUnchecked(header?.mapping));
+    const diagnostic = passedOver.whyUnchecked(header?.mapping);
     return { kind: 'incomplete', diagnostic, summary };
   }
   const passed = { passedOver: passedOver.count, passedNames: [...passedOver.names] };

@@ -1,5 +1,6 @@
 import { quote } from '../../../support/text/json.js';
 import type { TraceHeader, TraceVoting } from './event.js';
+import { unknownFieldFault } from './mapped-fields.js';
 import { BallotTable } from './paxos/ballot.js';
 import { quorumsIntersect, type Voters, votersOf, weightOf } from './paxos/quorum.js';
 import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
@@ -25,6 +26,7 @@ export function headerFault(header: TraceHeader): TraceFault | undefined {
     orderFault(header) ??
     optInFault(header) ??
     parserFault(header) ??
+    unknownFieldFault(header) ??
     unknownServerFault(servers, header.voters?.flat(), ['voters']) ??
     unknownServerFault(servers, [serverIn(header.start?.term) ?? []].flat(), ['start', 'term']) ??
     unknownServerFault(servers, [header.start?.leader ?? []].flat(), ['start', 'leader']) ??

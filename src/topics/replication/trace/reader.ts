@@ -22,6 +22,7 @@ import { EventSources } from './event-sources.js';
 import { headerFault } from './header-fault.js';
 import { withExactIntegers } from './large-integers.js';
 import { LateStart } from './late-start.js';
+import { MappedValues } from './mapped-fields.js';
 import type { Halt, Logged } from './order.js';
 import { TRACE_RULES } from './paxos/rules.js';
 import { paxosVerifier } from './paxos/verifier.js';
@@ -32,7 +33,6 @@ import { fieldPosition, type LogRecord, RecordSplitter } from './record-splitter
 import { isRule, type TraceFault } from './rule.js';
 import { headerSchema } from './schema.js';
 import { SkippedLines } from './skipped-lines.js';
-import { unknownFieldRemarks } from './unknown-fields.js';
 import { UsageMistakes } from './usage-mistakes.js';
 import type { TraceVerifier } from './verifier.js';
 
@@ -100,8 +100,7 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Whether any event so far has a command. In a Raft log, they are optional. */
   hasCommands = false;
   isEtcd = false;
-  /** Sentences on the keys in the header's mapping that have no effect. */
-  mappingRemarks: readonly string[] = [];
+  #mappedValues: MappedValues | undefined;
   #remarksAtHalt: readonly string[] | undefined;
   /** Raft only: looks for logging mistakes that would explain a fault, to give a better hint. */
   #mistakes: UsageMistakes | undefined;
@@ -158,7 +157,8 @@ export class TraceReader implements Reader<ReadTrace> {
     if (cutOff && !this.#hasEvents) return cutOff;
     if (this.verifier) {
       this.#stopAt(this.verifier.order.end());
-      return this.halt ? this.#verdict(this.halt, true) : { kind: 'complete' };
+      if (this.halt) return this.#verdict(this.halt, true);
+      return this.#mappedValues?.error() ?? { kind: 'complete' };
     }
     const { first } = this.skipped.text;
     const message = first ? 'the log is plain text and has no header' : 'the input is empty';
@@ -175,7 +175,6 @@ export class TraceReader implements Reader<ReadTrace> {
     const remark = this.#commits?.remark;
     return (
       this.#remarksAtHalt ?? [
-        ...this.mappingRemarks,
         ...this.sources.remarks,
         ...this.skipped.remarks,
         ...(remark ? [remark] : []),
@@ -220,6 +219,7 @@ export class TraceReader implements Reader<ReadTrace> {
       return invalid('trace.protocol', { line: record.line, column: 1 }, NO_EXCERPTS);
     this.#hasEvents = true;
     this.hasCommands ||= 'value' in logged.event;
+    this.#mappedValues?.observe(logged.event, record.line);
     this.sources.add(logged.event, record.line);
     this.#commits?.observe(logged.event as RaftEvent, record.line);
     this.#lateStart?.observe(logged as Logged<RaftEvent>);
@@ -268,7 +268,7 @@ export class TraceReader implements Reader<ReadTrace> {
       ...(fileStarts && { order: 'servers' as const }),
     };
     this.header = header;
-    this.mappingRemarks = unknownFieldRemarks(header);
+    this.#mappedValues = new MappedValues(header);
     this.#records.use(header.mapping);
     this.#eventReader = eventReader(header, this.skipped, this.sources);
     if (header.protocol === 'raft') {

@@ -57,8 +57,6 @@ export async function readRunFiles(
   const isLog = logOptions(source) !== undefined;
   if (paths.length > 1 && !isLog)
     throw usageError('a run is one file', 'add --log if these are the logs of its hosts');
-  if (paths.length > 1 && (source.separator ?? source.execution) !== undefined)
-    throw usageError('cannot choose an execution in several logs', 'first cut it out of each log');
   const files: InputFile[] = [];
   for (const path of paths)
     files.push(await openFor(context, path, isLog ? 'recover --log' : 'recover'));

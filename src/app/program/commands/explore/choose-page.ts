@@ -99,8 +99,6 @@ async function assertLogsOfHosts(
       'too many arguments: explore reads one file',
       'add --log if these are the vector-clock logs of several hosts',
     );
-  if ((options.separator ?? options.execution) !== undefined)
-    throw usageError('cannot choose an execution in several logs', 'first cut it out of each log');
 }
 
 /** Opens the file if an option says that it is a log. @throws CommandError for an algorithm */

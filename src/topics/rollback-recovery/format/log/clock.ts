@@ -38,6 +38,16 @@ export function directSources(
   );
 }
 
+/** A clock that names a host twice. It is parsed like any other, so that its layout is found. */
+export class AmbiguousClock extends Map<string, number> {
+  constructor(
+    counts: Clock,
+    readonly repeatedHost: string,
+  ) {
+    super(counts);
+  }
+}
+
 /** A positional clock, in which each host has an index instead of a name. */
 export type PositionalClock = readonly number[];
 
@@ -69,9 +79,11 @@ function bareClock(text: string): Clock | PositionalClock | undefined {
   return clockInJson(text) ?? positionalClock(text) ?? clockOfPairs(text);
 }
 
-function clockInJson(text: string): Clock | undefined {
+function clockInJson(text: string, { isUnescaped = false } = {}): Clock | undefined {
   if (!/^"?\s*\{\s*\\?["}]/.test(text)) return undefined;
-  const value = parseJson(text) ?? parseJson(text.replaceAll('\\"', '"'));
+  const value = parseJson(text);
+  if (value === undefined && text.includes('\\"') && !isUnescaped)
+    return clockInJson(text.replaceAll('\\"', '"'), { isUnescaped: true });
   if (typeof value === 'string') return clockInJson(value);
   if (typeof value !== 'object' || value === null) return undefined;
   const clock = new Map<string, number>();
@@ -79,7 +91,22 @@ function clockInJson(text: string): Clock | undefined {
     if (!isCount(count)) return undefined;
     clock.set(host, count);
   }
-  return clock;
+
+  // `JSON.parse` keeps only the last of two equal keys, and each key has a colon.
+  if (text.split(':').length - 1 === clock.size) return clock;
+  return withHosts(
+    clock,
+    Array.from(text.matchAll(JSON_STRING), ([key]) => JSON.parse(key)),
+  );
+}
+
+const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
+
+/** @param hosts the names in the clock, as they were written */
+function withHosts(clock: Clock, hosts: readonly string[]): Clock {
+  if (hosts.length === clock.size) return clock;
+  const repeated = hosts.toSorted().find((host, i, sorted) => host === sorted[i + 1]);
+  return repeated === undefined ? clock : new AmbiguousClock(clock, repeated);
 }
 
 function parseJson(text: string): unknown {
@@ -115,12 +142,15 @@ function clockOfPairs(text: string): Clock | undefined {
   const pair = PAIRS.find((it) => /^[\s,;@#(){}[\]]*$/.test(text.replace(it, '')));
   if (pair === undefined) return undefined;
   const clock = new Map<string, number>();
+  const hosts: string[] = [];
   for (const { groups } of text.matchAll(pair)) {
     const { a, b, c, count } = groups!;
     if (!isCount(Number(count))) return undefined;
-    clock.set((a ?? b ?? c)!, Number(count));
+    const host = a ?? b ?? c ?? '';
+    hosts.push(host);
+    clock.set(host, Number(count));
   }
-  return clock;
+  return withHosts(clock, hosts);
 }
 
 /** Whether a text is a clock that this host could have written. */
