@@ -124,7 +124,7 @@ slowLaw([anyName])(
     expect(title).not.toMatch(/[#`<>%&]/);
     expect(title.normalize('NFKD')).toBe((shown || 'Diagram').normalize('NFKD'));
     if (shown === '') return;
-    const note = after('  Note over p0,p2: ')!;
+    const note = after('  Note over p0,p2:')!.replace(/^(?:wrap:)? /, '');
     expect(note.replace(/#\d+;/g, '')).not.toMatch(/[;#`"'<>%&{}[\]|\\:]/);
     const read = note.replace(/#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)));
     expect(read).toBe(shown);

@@ -1,6 +1,8 @@
+import { grouped } from '../../support/text/count.js';
 import { captioned, captionedSlides } from '../layout/caption.js';
 import { forCopier } from '../layout/copier.js';
 import type { Figure, Room } from '../layout/figure.js';
+import { FigureTooLarge } from '../layout/figure-too-large.js';
 import type { SheetOptions } from '../layout/lay-out-picture.js';
 import { titled } from '../layout/title.js';
 import { beamer } from '../render/beamer.js';
@@ -135,8 +137,19 @@ function renderMermaid({ body, title, caption }: Frame): string {
 
   const above = title ? mermaidTitle(title) : '';
   const below = caption ? flowchartCaption(caption) : '';
-  return above + kind.mermaid(body) + below;
+  const source = above + kind.mermaid(body) + below;
+  if (source.length > MERMAID_MAX_TEXT_SIZE) {
+    throw new FigureTooLarge(
+      `this figure has ${grouped(source.length)} characters, but Mermaid shows at most ` +
+        grouped(MERMAID_MAX_TEXT_SIZE),
+      'write an SVG file instead, or draw a smaller part',
+    );
+  }
+  return source;
 }
+
+/** The default of Mermaid's `maxTextSize`, which a diagram cannot override. */
+const MERMAID_MAX_TEXT_SIZE = 50_000;
 
 /** Renders Beamer slides. They always have a title, even if the figure would show none. */
 function renderSlides(

@@ -52,8 +52,11 @@ function participant(id: string, name = id): string {
     : `  participant ${id} as ${escapeMermaid(name) || BLANK}`;
 }
 
+/** This many characters fit into a note over two processes. Mermaid wraps only on request. */
+const NOTE_WIDTH = 30;
+
 function note(processes: string, words: string): string {
-  return `  Note over ${processes}: ${words}`;
+  return `  Note over ${processes}:${words.length > NOTE_WIDTH ? 'wrap:' : ''} ${words}`;
 }
 
 function cellLines(

@@ -1,9 +1,9 @@
 import { grouped } from '../../support/text/count.js';
 import { flow, flowedRows, padded, row, stack } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
+import { FigureTooLarge } from '../layout/figure-too-large.js';
 import { box, text } from '../layout/items.js';
 import { asRows } from '../layout/pages.js';
-import { SlidesTooLarge } from '../layout/slides-too-large.js';
 import { lines, measure } from '../model/label.js';
 import {
   describeSlots,
@@ -34,7 +34,7 @@ export function slotFrames(
 ): readonly Figure[] {
   const cells = tables.servers.length * tables.columns.length;
   if (cells > MAX_SLIDE_CELLS)
-    throw new SlidesTooLarge(
+    throw new FigureTooLarge(
       `cannot fit a table of ${grouped(cells)} cells on a slide: the limit is ${MAX_SLIDE_CELLS}`,
       'use --format svg or --format pdf',
     );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Figure } from '../../../src/draw/layout/figure.js';
+import { FigureTooLarge } from '../../../src/draw/layout/figure-too-large.js';
 import { text } from '../../../src/draw/layout/items.js';
-import { SlidesTooLarge } from '../../../src/draw/layout/slides-too-large.js';
 import { beamer } from '../../../src/draw/render/beamer.js';
 import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
 import { PAXOS_WORDS, slotTables } from '../../../src/topics/replication/report/slot-grid.js';
@@ -31,7 +31,7 @@ slowTest('a long slide show is split into small frames that keep every overlay i
 });
 
 test.each([figure('x', 6000), figure('x', 1, 17_000)])('a huge figure is rejected (%#)', (it) => {
-  expect(() => beamer('Log', () => [it])).toThrow(SlidesTooLarge);
+  expect(() => beamer('Log', () => [it])).toThrow(FigureTooLarge);
 });
 
 function tables(servers: number) {

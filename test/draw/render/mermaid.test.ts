@@ -24,3 +24,11 @@ test('if only some processes are drawn, exactly those are participants', () => {
   expect(drawn).toContain('  participant p29\n');
   expect(drawn).toContain('Note over p0,p29: round 1');
 });
+
+test('a long note wraps, and a figure that Mermaid would refuse is not written', () => {
+  const withNote = (note: string) =>
+    render({ ...PICTURES.link, notes: [note] }, { format: 'mermaid' });
+  expect(withNote('short')).toMatch(/: short\n$/);
+  expect(withNote('word '.repeat(20))).toMatch(/:wrap: word word/);
+  expect(() => withNote('word '.repeat(10_000))).toThrow('Mermaid shows at most 50,000');
+});

@@ -1,4 +1,4 @@
-import { SlidesTooLarge } from '../../../draw/layout/slides-too-large.js';
+import { FigureTooLarge } from '../../../draw/layout/figure-too-large.js';
 import { type Drawable, kindOf } from '../../../draw/output/drawable.js';
 import { type Rendering, render } from '../../../draw/output/render.js';
 import type { PictureTheme } from '../../../draw/render/svg-style.js';
@@ -21,7 +21,7 @@ export function renderDrawable(drawable: Drawable, options: Rendering & HidingOp
   try {
     return render(drawable, rendering);
   } catch (error) {
-    throw error instanceof SlidesTooLarge ? tooLarge(error.message, error.hint) : error;
+    throw error instanceof FigureTooLarge ? tooLarge(error.message, error.hint) : error;
   }
 }
 
