@@ -5,7 +5,9 @@ import {
   createConnection,
   type InitializeParams,
   type InitializeResult,
+  LSPErrorCodes,
   MarkupKind,
+  ResponseError,
   TextDocumentSyncKind,
   TextDocuments,
 } from 'vscode-languageserver';
@@ -14,8 +16,6 @@ import {
   ErrorCodes,
   Message,
   type MessageWriter,
-  StreamMessageReader,
-  StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { diagnose, toLspDiagnostic } from './diagnose.js';
@@ -23,6 +23,7 @@ import { fillGapActions } from './gap-edits.js';
 import { hover } from './hover.js';
 import { formatOf } from './open-text.js';
 import { quickFixActions } from './quick-fix.js';
+import { transportOver } from './transport.js';
 import { addWitnessActions, completeWitness } from './witness-edits.js';
 
 const CAPABILITIES: InitializeResult = {
@@ -44,16 +45,17 @@ const CAPABILITIES: InitializeResult = {
 export function serve(input: Readable, output: Writable): Promise<boolean> {
   let unwatch = (): void => undefined;
   const over = new Promise<boolean>((resolve) => {
-    const end = (): void => resolve(watchDog.shutdownReceived);
+    const { reader, writer, answered } = transportOver(input, output);
+    const endNow = (): void => resolve(watchDog.shutdownReceived);
+    const end = (): void => void answered().then(endNow);
     const watchDog = {
       shutdownReceived: false,
       initialize: ({ processId }: InitializeParams) => {
-        unwatch = watchEditor(processId, end);
+        unwatch = watchEditor(processId, endNow);
       },
       exit: end,
     };
     const connection = createConnection((logger) => {
-      const [reader, writer] = [new StreamMessageReader(input), new StreamMessageWriter(output)];
       const messageStrategy = new EditorSession(writer);
       return createProtocolConnection(reader, writer, logger, { messageStrategy });
     }, watchDog);
@@ -119,9 +121,19 @@ function publishDiagnostics(connection: Connection, documents: TextDocuments<Tex
   });
 }
 
+/**
+ * Work that is aborted throws the signal's reason, which then becomes the request's response.
+ * @throws that reason if the request was cancelled before its turn
+ */
 function signalOf(token: CancellationToken): AbortSignal {
   const controller = new AbortController();
-  token.onCancellationRequested(() => controller.abort());
+  const cancel = (): void =>
+    controller.abort(
+      new ResponseError(LSPErrorCodes.RequestCancelled, 'the request was cancelled'),
+    );
+  if (token.isCancellationRequested) cancel();
+  controller.signal.throwIfAborted();
+  token.onCancellationRequested(cancel);
   return controller.signal;
 }
 
