@@ -71,7 +71,11 @@ const PLACES: Record<string, (text: string) => unknown> = {
   'generate --between': (it) => run(['generate', ...SIZE, '--between', '1000', it]),
   'explore --run': (it) =>
     run(['explore', '--algorithm', 'floodset', ...SIZE, '--run', it, '-o', '-']),
-  'an assignment': (it) => readAssignment([bytesOf(JSON.stringify(assignment(it)))]),
+  'an assignment': async (it) => ({
+    ...(await readAssignment([bytesOf(JSON.stringify(assignment(it)))])),
+    // These are kept as they were written.
+    fields: undefined,
+  }),
   "an algorithm's page": (it) => readRun(it, MODEL, {}),
   expectCorrect: (it) =>
     expectCorrect(bundled.get('floodset')!, {

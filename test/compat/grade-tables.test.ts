@@ -29,9 +29,10 @@ const IN_PLACE = 'grade hw.json in --overrides g.csv -o g.csv';
 /** Gives Cem 3 points for the scan. */
 const edited = (name: string) => STORED[name]!.replace('PDF",,6', 'PDF",3,6');
 
-test('the plain table still has the same columns and cells', async () => {
-  const { text } = await graded(THEN, 'grade hw.json in -o g.csv');
-  const scores = (table: string) => parse(table).map((row) => row.with(5, 'any wording'));
+test('the plain table has the same columns and cells, and then the Computed column', async () => {
+  const { text } = await graded(THEN, 'grade hw.json in -o g.csv --format csv');
+  const scores = (table: string) =>
+    parse(table).map((row) => row.with(5, 'any wording').slice(0, 8));
   expect(scores(text('g.csv'))).toEqual(scores(STORED['plain.csv']!));
 });
 

@@ -48,8 +48,9 @@ test('the index links to every page', () => {
   expect(MANUAL.filter((page) => !linked.includes(page))).toEqual(['docs/README.md']);
 });
 
-test('the changelog has at most 400 words for each version', () => {
-  const versions = textOf('CHANGELOG.md').split(/^## /m);
+test('the changelog has at most 400 words for each version, apart from its upgrade steps', () => {
+  const upgradeTable = /^\| What changed .*\n(?:\|.*\n)+/m;
+  const versions = textOf('CHANGELOG.md').replace(upgradeTable, '').split(/^## /m);
   const isTooLong = (text: string) => text.split(/\s+/).length > 400;
   expect(versions.filter(isTooLong)).toEqual([]);
 });

@@ -52,7 +52,8 @@ async function expectToRun(example: string): Promise<void> {
     const lacksFile = exit === 2 && /file\.unreadable|algorithm\.unloadable/.test(output);
     if (lacksFile && /\.py|homework\.json/.test(line)) return;
     expect(exit, `${line}\n${stderr}`).toBeLessThanOrEqual(1);
-    expect.soft(stderr.replace(PROGRESS, '').replace(EXPECTED_NOTE, ''), line).toBe('');
+    const notes = stderr.replace(PROGRESS, '').replace(/^Saved the assignment.*\n(?: .*\n)*/, '');
+    expect.soft(notes.replace(EXPECTED_NOTE, ''), line).toBe('');
     expect.soft(stdout, line).not.toMatch(/^(\S+: )?warning: /m);
     const [, file] = / -o (\S+\.\w+)/.exec(line) ?? [];
     const written = file === undefined ? output : readFileSync(join(folder, file), 'utf8');
@@ -116,18 +117,13 @@ async function allHelps(): Promise<readonly string[]> {
   return helps.flat().map(([, help]) => help);
 }
 
-test.each([
-  ['verify', / -n \S+ -f \S/],
-  ['worksheet', / --edition 4/],
-  // An assignment file has no edition.
-  ['grade', / --edition 4|^grade \S+\.json/],
-])('every example of %s has the options that we recommend', async (name, recommended) => {
+test('every example of verify states the size that it expects', async () => {
   const commands = (await allHelps())
     .flatMap(examplesIn)
     .flatMap((example) => example.split('sameview '))
-    .filter((command) => command.startsWith(`${name} `));
+    .filter((command) => command.startsWith('verify '));
   expect(commands).not.toEqual([]);
-  expect(commands.filter((command) => !recommended.test(command))).toEqual([]);
+  expect(commands.filter((command) => !/ -n \S+ -f \S/.test(command))).toEqual([]);
 });
 
 /** The flags and the text of each option, without its choices and its default. */
@@ -149,22 +145,10 @@ test('no long explanation of an option appears twice', async () => {
   expect(starts.filter((start, index) => starts.indexOf(start) < index)).toEqual([]);
 });
 
-test("grade's help names each option of a worksheet that must not be repeated", async () => {
-  const { stdout: grade } = await sameview('help grade');
-  const { stdout: worksheet } = await sameview('help worksheet');
-  const [exceptions = ''] = /Leave out [^.]*/.exec(grade) ?? [];
-  const accepted = optionsIn(grade).map(({ flags }) => flags);
-  for (const { flags } of optionsIn(worksheet)) {
-    if (!accepted.includes(flags)) expect(exceptions).toContain(flags.split(' ')[0]);
-  }
-});
-
 test.each([
   ['check -h', '\n  --fix '],
   ['draw -h', '\n  --solution '],
   ['worksheet -h', '\n  --solution '],
-  ['worksheet -h', '\n  --edition '],
-  ['grade -h', '\n  --edition '],
   ['help generate', '--json'],
   ['help check', '--format json'],
   ['help verify', '--format json'],

@@ -72,7 +72,8 @@ law([fc.nat(), fc.boolean(), fc.nat(3)], { numRuns: draws(16) })(
     const sheet = `-n 4 -f 1 --exercises ${EXERCISE_NAMES} ${isPartial ? '--partial' : ''}`;
     const files: Record<string, string> = {};
     for (const first of [0, 1]) {
-      const write = `worksheet --seed ${seed} --edition 2 ${sheet} --first ${first} --format form --solution`;
+      const options = `--seed ${seed} --edition 2 ${sheet} --first ${first}`;
+      const write = `worksheet ${options} --format form --solution`;
       const right = (await graded({}, write)).stdout.replace(/ first=1|^\d+ code.*| +#.*/gm, '');
       let links = 0;
       files[`in/right${first}/all.txt`] = right;

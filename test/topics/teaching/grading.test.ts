@@ -23,7 +23,8 @@ slowLaw([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 
       ['--solution', EXERCISE_NAMES.length],
       ['', 0],
     ]) {
-      const write = `worksheet --seed ${seed} --edition 2 ${shared} --format form --split in ${solution}`;
+      const create = `worksheet --seed ${seed} --edition 2 ${shared}`;
+      const write = `${create} --format form --split in ${solution}`;
       const { written } = await graded(CLASS, write);
       const { totals, stdout } = await graded(
         { ...CLASS, ...written },

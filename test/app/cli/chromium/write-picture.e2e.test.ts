@@ -79,7 +79,7 @@ test('without Chromium, the error says what to install', async () => {
   expect(stderr).toContain('apt-get install chromium');
 });
 
-test.each(['draw 000', 'recover -', 'replicate duel', 'worksheet --edition 3 --salt tea'])(
+test.each(['draw 000', 'recover -', 'replicate duel', 'worksheet --seed 7 --edition 3 --salt tea'])(
   '%s writes its default format for an unknown extension, with a note',
   async (command) => {
     const stdin = 'p0: [] a!\np1: a?\n';

@@ -36,15 +36,15 @@ test.each([
   expect(await hintFor(typed)).toContain(advice);
 });
 
-test.each([
-  ['grade .', 'file.unreadable'],
-  ['grade . -n 3 -f 1', 'usage'],
-])('"%s" keeps its code, and names both ways to grade a folder', async (typed, code) => {
-  const { exit, stderr } = await sameview(typed);
-  expect(exit).toBe(2);
-  expect(stderr).toContain(`: ${code}: `);
-  expect(stderr).toMatch(/an assignment file.*seed.*sameview verify \. -n/s);
-});
+test.each(['grade .', 'grade . -n 3 -f 1'])(
+  '"%s" names both ways to grade a folder',
+  async (typed) => {
+    const { exit, stderr } = await sameview(typed);
+    expect(exit).toBe(2);
+    expect(stderr).toContain(': file.unreadable: ');
+    expect(stderr).toMatch(/an assignment file.*seed.*sameview verify \. -n/s);
+  },
+);
 
 slowTest('no hint offers an option with an invalid or missing value', async () => {
   expect(await hintFor('draw -n 3 -f 1 --lostx hide')).toContain('--lost hide"');

@@ -11,15 +11,15 @@ import { fileNames, foldCase, type Student } from '../../class/student.js';
 import { LANGUAGES } from '../../texts/languages.js';
 import { bytesAt } from '../grade/recorded-table.js';
 import { EXTENSIONS, FORMATS } from './document.js';
-import type { WorksheetOptions } from './request.js';
+import type { SheetRequest } from './request.js';
 
 /**
  * @param students those who get a file with `--split`
- * @throws CommandError if a key would replace a worksheet, or share a folder with the students' ones
+ * @throws CommandError if a key would replace a worksheet, or share a folder with worksheets
  */
 export async function assertKeysApart(
   files: Files,
-  options: WorksheetOptions,
+  options: SheetRequest,
   students: readonly Student[],
 ): Promise<void> {
   const { output, split, solution } = options;

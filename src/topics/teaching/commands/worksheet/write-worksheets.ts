@@ -14,7 +14,7 @@ import { assertKeysApart } from './keys.js';
 import { notesOn } from './notes.js';
 import type { SheetOrigin } from './origin.js';
 import { recordedRoster } from './record.js';
-import type { WorksheetOptions } from './request.js';
+import type { SheetRequest } from './request.js';
 
 /** Produces one document with all worksheets, and a file for each of them with `--split`. */
 export async function writeWorksheets(
@@ -60,7 +60,7 @@ export async function writeWorksheets(
 /** Returns each student's path in the `--split` folder, if there is one. */
 async function splitPaths(
   files: Files,
-  options: WorksheetOptions,
+  options: SheetRequest,
   students: readonly Student[],
 ): Promise<readonly string[]> {
   const { split, solution } = options;
@@ -73,7 +73,7 @@ async function documentsOf(
   files: Files,
   sheets: readonly Worksheet[],
   style: SheetStyle,
-  options: WorksheetOptions,
+  options: SheetRequest,
   paths: readonly string[],
 ): Promise<readonly Reply[]> {
   const { output, split } = options;
