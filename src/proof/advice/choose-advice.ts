@@ -111,9 +111,19 @@ export async function planAfterHint(
   request: PlanRequest,
 ): Promise<Continuation> {
   const continuation = await continuationOf(chain, request);
-  const { next } = continuation;
-  const isContrary = chain.status === 'rejected' && next && contradicts(next, chain.diagnosis);
-  return isContrary ? { obstacle: ERROR_FIRST } : continuation;
+  const { next, strayLine } = continuation;
+  if (chain.status !== 'rejected' || next === undefined) {
+    return continuation;
+  }
+  if (contradicts(next, chain.diagnosis)) {
+    return { obstacle: ERROR_FIRST };
+  }
+
+  // The added lines would stay above the false step, and would get the blame for it.
+  const isStray = strayLine !== undefined && chain.diagnosis.causes[0]?.toRestore === undefined;
+  return isStray
+    ? { obstacle: `its proof does not lead to line ${strayLine}, so change or delete that line` }
+    : continuation;
 }
 
 function contradicts({ goals }: NextStep, { diagnostics, causes }: Diagnosis): boolean {

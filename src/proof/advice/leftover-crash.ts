@@ -17,14 +17,21 @@ export function leftoverCrashCause(draft: FaultyDraft): FaultCause | undefined {
 
   const crashesByTerm = terms.map(writtenCrashes);
   const earlier = crashesByTerm.slice(0, failing);
-  // Only a crash in round 1 hides an input. The proof brings the later ones back many times.
+  const lastSeen = ({ process, round }: WrittenCrash): number =>
+    earlier.findLastIndex((crashes) =>
+      crashes.some(
+        (crash) => crash.process.text === process.text && crash.round.text === round.text,
+      ),
+    );
+  // Only a crash in round 1 hides an input. The proof brings the later ones back, one at a time.
+  const mayBeInAnyRound = isOneTooMany && added.length > 1;
   const [leftover, other] = crashesByTerm[failing]!.filter(
     (crash) =>
-      crash.round.text === '1' &&
+      (mayBeInAnyRound || crash.round.text === '1') &&
       added.includes(Number(crash.process.text) - checked.first) &&
-      earlier.some((crashes) => sameCrashIn(crashes, crash)),
-  );
-  if (leftover === undefined || other !== undefined) return undefined;
+      lastSeen(crash) >= 0,
+  ).sort((a, b) => lastSeen(b) - lastSeen(a));
+  if (leftover === undefined || (other && lastSeen(other) === lastSeen(leftover))) return undefined;
 
   const copies: WrittenCrash[] = [];
   for (const crashes of crashesByTerm.slice(failing)) {

@@ -9,7 +9,7 @@ import type { KeptStep } from '../check/kept-steps.js';
 import { codeOf, isForbiddenGap } from '../faults/faults.js';
 import { linesIn } from '../fix/draft.js';
 import { draftTerms, termIndexAt } from '../fix/draft-terms.js';
-import { type Course, courseOf } from './course.js';
+import { advance, type Course, courseOf } from './course.js';
 import { inputsLeft, type PlannedLink, planLink } from './induction.js';
 import type { UnfinishedText } from './next-line.js';
 import type { NextStep } from './next-step.js';
@@ -32,6 +32,8 @@ export interface Continuation {
   readonly next?: NextStep;
   /** Why there is no next line, in a clause whose subject "it" is the planner. */
   readonly obstacle?: string;
+  /** The line of a false step that no number of next lines would lead to. */
+  readonly strayLine?: number | undefined;
 }
 
 /** The next step of a chain, for a caller that does not need to know why there is none. */
@@ -73,7 +75,34 @@ export async function continuationOf(
 
   const { nextLine } = await import('./next-line.js');
   const line = await nextLine(text, link, next.at);
-  return 'fix' in line ? { next: { ...next, ...line } } : { next, ...line };
+  if (!('fix' in line)) {
+    return { next, ...line };
+  }
+  return { next: { ...next, ...line }, strayLine: next.hasOwnEnd ? undefined : strayLineIn(text) };
+}
+
+/** A false step that is further ahead than this may still be on the way. */
+const MAX_LINKS_AHEAD = 5000;
+
+function strayLineIn(text: UnfinishedText): number | undefined {
+  const { checked, model } = text;
+  const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
+  if (fault?.kind !== 'rejected' || fault.rejected.execution === undefined) {
+    return undefined;
+  }
+
+  let course = courseIn(text);
+  for (let links = 0; course && links < MAX_LINKS_AHEAD; links++) {
+    const link = planLink(model, course);
+    if (link === undefined) {
+      return fault.at.line;
+    }
+    if (isSame(link.execution, fault.rejected.execution, model.rounds)) {
+      break;
+    }
+    course = advance(model, course, link.execution);
+  }
+  return undefined;
 }
 
 type Plan = { readonly next: NextStep; readonly link: PlannedLink } | { readonly obstacle: string };

@@ -123,10 +123,9 @@ test('a fix that moves a line out of its loop says so', async () => {
   expect(hint).toMatch(/line 8 move out of the loop on line 7.* The proof is then complete/);
 });
 
-test('explore says when an error leaves it without a page', async () => {
-  const { stdout, stderr, exit } = await sameview('explore -', { stdin: INDUCTION });
-  expect([stdout, exit]).toEqual(['', 2]);
-  expect(stderr).toContain('no page was written');
+test('explore writes a page for an error that leaves nothing to draw', async () => {
+  const { stdout, exit } = await sameview('explore -', { stdin: INDUCTION });
+  expect([stdout, exit]).toEqual([expect.stringContaining('{"kind":"error"'), 2]);
 });
 
 test('expand says how much of the chain its author has written', async () => {
@@ -134,4 +133,43 @@ test('expand says how much of the chain its author has written', async () => {
   const { stdout, stderr } = await sameview('expand -', { stdin });
   const links = stdout.match(/^~/gm)?.length;
   expect(stderr).toContain(`filled 2 gaps; its author wrote 2 of the ${links} links`);
+});
+
+const P0_SILENT = [
+  '0000',
+  '~ 0000 p0@2-p3',
+  '~ 0000 p0@2:p1',
+  '~ 0000 p0@2',
+  '~ 0000 p0@2 p3@2:p1',
+];
+
+test('--next adds no line above a false step that its proof does not lead to', async () => {
+  const stdin = chain('n=4 f=2', ...P0_SILENT, '~ 0000 p0@2 p3@1');
+  const { stdout, stderr } = await sameview('check - --next', { stdin });
+  expect(stdout).not.toContain('can come next');
+  expect(stderr.replace(/\s+/g, ' ')).toContain('line 8, so change or delete that line');
+});
+
+test.each([
+  [
+    'n=4 f=2',
+    [...P0_SILENT, '~ 0000 p0@2', '~ 0000 p0@2 p3@2 p2@2-p1'],
+    /^p3 was restored on line 8.*delete "p3@2"/,
+  ],
+  [
+    'n=3 f=1',
+    ['000', '~ 000 p0@1-p2', '~ 000', '~ 000 p1@1-p2', '~ 000 p0@1:p2 p1@1'],
+    /^p0 was restored on line 5.*delete "p0@1:p2"/,
+  ],
+])('with %s, a crash that comes back is blamed, not the new one', async (model, lines, hint) => {
+  expect((await errorIn(chain(model, ...lines))).hint).toMatch(hint);
+});
+
+test.each([
+  ['j', 'C_m ~ A_{k,0}^m', 'A_{k,0}^k ~ A_{k,0}^{k+1}'],
+  ['r', 'C_m ~ A_{k,n}^m', 'A_{k,r}^m ~ A_{k,r+1}^m'],
+])('a definition with the index %s is not bent to fit a statement', async (index, ...lines) => {
+  const definitions = ['C_m := 1^m 0^{n-m}', `A_{k,${index}}^m := C_m p_k@1:p_1..p_${index}`];
+  const { fix } = await errorIn(chain('n=4 f=1 first=1', ...definitions, ...lines));
+  expect(fix ? written({ fix }).join() : '').not.toContain(':=');
 });

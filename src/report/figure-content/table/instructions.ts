@@ -66,7 +66,7 @@ export function otherAnswers(
 }
 
 /**
- * Says that a blank has other right answers, as a sentence without its full stop. It returns
+ * Says that a blank has other right answers, in sentences without the last full stop. It returns
  * undefined if each blank has a title that determines its execution.
  */
 export function otherExecutions(
@@ -87,7 +87,10 @@ export function otherExecutions(
     ({ decision }) => decision?.reason === 'validity' || decision?.required !== undefined,
   );
   const validity = usesValidity ? ', and the argument from validity still applies' : '';
-  return `For ${which}, another execution in the model is also right if its links hold${validity}`;
+  return (
+    `For ${which}, another execution in the model is also right if its links hold${validity}. ` +
+    'The witnesses next to it depend on that choice'
+  );
 }
 
 /** Adds a task, or the words of a key, to a table and to its versions for slides and for text. */
