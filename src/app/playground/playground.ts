@@ -22,7 +22,7 @@ import {
 } from './session.js';
 import { textsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
-import { EXAMPLES, TABS, type Tab, tabFor } from './tabs.js';
+import { EXAMPLES, TABS, type Tab, tabFor, tabForFile } from './tabs.js';
 
 /**
  * Fills the page. The program and the examples are stored in separate, inert elements. This script
@@ -286,7 +286,7 @@ class Playground {
   }
 
   /**
-   * Opens files from the user's computer. The first file whose extension belongs to a tab selects
+   * Opens files from the user's computer. The first file that belongs to a tab selects
    * that tab and becomes the main file of a new document. If there is no such file, all are added
    * to the current document.
    */
@@ -295,9 +295,9 @@ class Playground {
     // A string is an error message.
     if (typeof files === 'string') return this.#source.editing.tell(files);
     const [tab, name] =
-      Object.keys(files).flatMap((file) =>
-        TABS.filter((it) => it.files?.test(file)).map((it) => [it, file] as const),
-      )[0] ?? [];
+      Object.entries(files)
+        .map(([file, text]) => [tabForFile(file, text), file] as const)
+        .find(([tab]) => tab !== undefined) ?? [];
     if (tab === undefined || name === undefined)
       return this.#change({ ...this.#session, files: { ...this.#session.files, ...files } });
     const { current } = this.#documents.get(tab)!.history();

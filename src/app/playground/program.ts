@@ -42,8 +42,8 @@ export interface ProgramOutput {
   readonly goals?: { readonly file: string; readonly next: NextStep } | undefined;
   readonly remarks?: readonly FileRemark[];
   readonly counterexample?: CounterexampleData | undefined;
-  /** The files that the commands wrote, as text. */
-  readonly written?: Readonly<Record<string, string>>;
+  /** The files that the commands wrote, by their paths. */
+  readonly written?: ReadonlyMap<string, Uint8Array>;
 }
 
 /** The fields of a refutation's JSON that the page shows. */

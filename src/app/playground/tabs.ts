@@ -1,6 +1,6 @@
 import { commandsOf } from '../../scenario/command-line.js';
 import { BOUNDS } from './bounds-table.js';
-import { type Example, mainFile, type Session } from './session.js';
+import { type Example, isInLine, mainFile, type Session, withRenamed } from './session.js';
 
 /** A tab of the playground. Each has its own documents. */
 export interface Tab {
@@ -162,6 +162,26 @@ export function tabFor(session: Session): Tab {
     ({ commands, files }) => commands?.test(command) && (file === undefined) === !files,
   );
   return fitting.find(({ files }) => files?.test(file!)) ?? fitting[0] ?? TABS.at(-1)!;
+}
+
+/** The tab for a file, by its extension, or else by what it holds. Editors often add `.txt`. */
+export function tabForFile(name: string, text: string): Tab | undefined {
+  const format = /^\W*sameview\/(\w+)/.exec(text)?.[1] ?? (/^\s*[~≈]/m.test(text) ? 'chain' : '');
+  const tabNamed = (file: string): Tab | undefined => TABS.find(({ files }) => files?.test(file));
+  return tabNamed(name.toLowerCase().replace(/\.txt$/, '')) ?? tabNamed(`.${format}`);
+}
+
+/**
+ * The command line that checks the file `name` in place of the session's main file, if both are
+ * proofs or both are runs. Any other file may be one that the main file needs.
+ */
+export function lineChecking(session: Session, name: string): string {
+  const { id = '', commands } = tabForFile(name, String(session.files[name])) ?? {};
+  const command = commandsOf(session.line).at(-1)?.[0] ?? '';
+  const main = mainFile(session);
+  const isSubject = ['chain', 'proof', 'checkpoints'].includes(id) && commands?.test(command);
+  const isOther = isSubject && !isInLine(session, name);
+  return isOther && main !== undefined ? withRenamed(session, main, name).line : session.line;
 }
 
 /** The example's task, as long as the user has kept most of the example's lines. */

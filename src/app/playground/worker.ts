@@ -8,7 +8,6 @@ import { hashesOf } from '../../explorer/html.js';
 import type { CheckReport } from '../../report/chain/check-report.js';
 import { errorSentences } from '../../report/chain/error-sentences.js';
 import { progressText } from '../../report/progress.js';
-import { readableText } from '../../support/input/bytes.js';
 import type { TaskDescription } from '../../support/work.js';
 import { serveAlgorithm } from '../../topics/algorithms/isolation/browser/algorithm-worker.js';
 import { preparePython } from '../../topics/algorithms/isolation/browser/run-in-worker.js';
@@ -67,7 +66,6 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
   try {
     const result = await capture(input.commands, () => host);
     const { exit, stdout, stderr } = result;
-    const written = [...files.written].map(([path, bytes]) => [path, readableText(bytes)]);
     return {
       exit,
       stdout,
@@ -79,7 +77,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       remarks: remarksOf(result),
       counterexample:
         input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
-      written: Object.fromEntries(written),
+      written: files.written,
     };
   } catch (error) {
     return { exit: EXIT.bug, stdout: '', stderr: `${String(error)}\n` };

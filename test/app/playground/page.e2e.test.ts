@@ -13,6 +13,7 @@ import {
   SILENT,
 } from '../../explorer/browser/tapping.js';
 import { largest, thoroughTest } from '../../law.js';
+import { sameview } from '../cli/sameview.js';
 
 const PAGE = fileURLToPath(new URL('../../../dist/playground.html', import.meta.url));
 
@@ -518,4 +519,48 @@ test('the board shows a statement’s false instance, or else one at the cursor'
   await expect.poll(() => visit.text('.builder dd')).toBe('C_0 ≁ C_1');
   await visit.page.keyboard.type(' ~~~ ?');
   await expect.poll(() => visit.page.locator('.builder .board').isVisible()).toBe(false);
+});
+
+test('opening or selecting a proof checks that proof', async () => {
+  const visit = await open();
+  const right = await editorText(visit);
+  const wrong = right.replace(/~p1/, '~p2');
+  const choose = (files: Record<string, string>) =>
+    visit.page.locator('input[type=file]').setInputFiles(
+      Object.entries(files).map(([name, text]) => ({
+        name,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
+
+  await choose({ 'answer.chain.txt': wrong });
+  await hasStatus(visit, 'Rejected');
+  await choose({ 'first.chain': right, 'second.chain': wrong });
+  await hasStatus(visit, 'Accepted');
+  await visit.page.getByLabel('File', { exact: true }).selectOption('second.chain');
+  await hasStatus(visit, 'Rejected');
+});
+
+test('a loop that prints reaches the time limit, and objects are printed as in Node', async () => {
+  const source = `export default {
+    name: 'loop', rounds: () => 1, init: () => 0, send: () => 0, decide: () => 0,
+    receive() { for (;;) console.log('%s:', 'state', { seen: [1] }); },
+  };`;
+  const visit = await open({
+    line: 'refute a.js -n 3 -f 1 --timeout 1',
+    files: { 'a.js': source },
+  });
+  expect(await visit.text('.report')).toContain('algorithm.time');
+  expect(await visit.text('.printed')).toContain('state: { seen: [ 1 ] }');
+});
+
+test('a file that -o writes can be downloaded, and a saved figure has its --width', async () => {
+  const visit = await open({ line: 'generate -n 3 -f 1 -o mine.chain', files: {} });
+  const file = await visit.saved('Download mine.chain');
+  expect(file).toEqual({ name: 'mine.chain', text: expect.stringContaining('sameview/chain') });
+
+  const drawn = await open({ line: 'draw -n 3 -f 1 --width 1500', files: {} });
+  const { stdout } = await sameview('draw -n 3 -f 1 --width 1500 --format svg');
+  expect((await drawn.saved('Save figure')).text).toBe(stdout);
 });

@@ -1,6 +1,6 @@
 import { deepEquality } from '../../../topics/algorithms/isolation/load/equality.js';
 
-export { type InspectOptions, inspect } from 'node-inspect-extracted';
+export { format, type InspectOptions, inspect } from 'node-inspect-extracted';
 
 export const isDeepStrictEqual = deepEquality('strict');
 

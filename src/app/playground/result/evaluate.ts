@@ -1,4 +1,5 @@
 import { commandsOf } from '../../../scenario/command-line.js';
+import { readableText } from '../../../support/input/bytes.js';
 import type { ProgramOutput } from '../program.js';
 import type { Session } from '../session.js';
 import { drawCommands, solvedAlgorithm, withoutFormat } from './drawing.js';
@@ -31,7 +32,10 @@ export async function* evaluate(
   const again = output.counterexample?.again;
   const drawing = drawCommands(commands, again, width);
   if (drawing === undefined) return;
-  const { stdout, written = {} } = await run(drawing);
+  const { stdout, written: files = [] } = await run(drawing);
+  const written = Object.fromEntries(
+    [...files].map(([path, bytes]) => [path, readableText(bytes)]),
+  );
   // The search printed from many executions, so the counterexample runs once more on its own.
   const alone = again && output.printed ? await run(commandsOf(again).map(withoutFormat)) : output;
   const figure = [stdout, ...Object.values(written)].find((it) => it.startsWith('<svg'));

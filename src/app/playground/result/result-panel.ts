@@ -1,6 +1,7 @@
 import { withColoursOfPage } from '../../../draw/render/svg-style.js';
 import { type Child, fill, h, set } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
+import { save } from '../../../explorer/browser/widgets/download.js';
 import type { TracedRound } from '../../../topics/algorithms/engine/runtime/simulator/trace.js';
 import type { Session } from '../session.js';
 import type { Evaluation } from './evaluate.js';
@@ -46,7 +47,7 @@ export class ResultPanel {
     fill(
       this.element,
       missing && h('p', { class: 'note missing' }, missing),
-      evaluation && partsOf(evaluation),
+      evaluation && [downloadsOf(evaluation), partsOf(evaluation)],
       algorithm && this.#sourceOf(algorithm),
     );
   }
@@ -59,6 +60,17 @@ export class ResultPanel {
       scrolling('pre', 'algorithm', 'Source code', source),
     ];
   }
+}
+
+/** A button for each file that the command line has written, apart from hidden ones. */
+function downloadsOf({ written = new Map() }: Evaluation): Child {
+  const buttons = [...written]
+    .filter(([path]) => !path.includes('/.'))
+    .map(([path, bytes]) => {
+      const name = path.replace(/.*\//s, '');
+      return textButton(`Download ${name}`, () => save(name, new Blob([bytes.slice()])));
+    });
+  return buttons.length === 0 ? undefined : h('p', { class: 'row' }, buttons);
 }
 
 function partsOf(evaluation: Evaluation): Child {

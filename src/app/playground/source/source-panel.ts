@@ -8,7 +8,7 @@ import type { DocumentHistory } from '../../../explorer/editor/store/document-hi
 import type { Documents } from '../../../explorer/editor/store/documents.js';
 import type { ProgramOutput } from '../program.js';
 import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
-import { hintFor, type Tab } from '../tabs.js';
+import { hintFor, lineChecking, type Tab } from '../tabs.js';
 import { languageIn } from './languages.js';
 import { questionButtons } from './questions.js';
 
@@ -49,7 +49,7 @@ export class SourcePanel {
   });
   readonly #files = h('select', {
     'aria-label': 'File',
-    onchange: () => this.#showFile(this.#files.value),
+    onchange: () => this.#select(this.#files.value),
   });
   readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
   readonly #discard = textButton('', () => this.actions.discard());
@@ -97,7 +97,11 @@ export class SourcePanel {
     const { editor, builder, download } = this.editing;
     const isSameLine = session.line === this.#session.line;
     const names = textFiles(session);
-    const isSameFile = history === this.#history && names.includes(this.editing.file);
+    const { file } = this.editing;
+    const isSameFile =
+      history === this.#history &&
+      names.includes(file) &&
+      lineChecking(session, file) === session.line;
     this.#session = session;
     if (isSameFile) editor.update(session.files[this.editing.file] as string);
     else this.#showFile(mainFile(session) ?? '');
@@ -131,6 +135,13 @@ export class SourcePanel {
     if (!file.endsWith('.chain') && !editor.text.startsWith('sameview/chain')) return undefined;
     const [option] = /--(first|problem|validity|uniform|deadline)\b/.exec(this.#session.line) ?? [];
     return option ? `To tap, remove ${option} and state it in the file’s header instead.` : {};
+  }
+
+  /** Shows a file. A proof is checked too, so that the result is not that of another one. */
+  #select(name: string): void {
+    const line = lineChecking(this.#session, name);
+    this.#showFile(name);
+    if (line !== this.#session.line) this.actions.change({ ...this.#session, line });
   }
 
   #showFile(name: string): void {

@@ -1,3 +1,4 @@
+import { format } from 'node:util';
 import type { Execution } from '../../../../kernel/model/execution.js';
 import type { Call } from '../../algorithm/fault.js';
 import type { SearchProgress } from '../../algorithm/limits.js';
@@ -26,15 +27,25 @@ export type AlgorithmReport =
 
 export const post = postToSupervisor<AlgorithmReport, TaskResult>();
 
-export function reportPrinted(printed: string): void {
-  post({ kind: 'report', report: { printed } });
+/** A loop can post messages faster than the page reads them, until the memory is full. */
+const MAX_PRINTED_CHARACTERS = 200_000;
+
+let printedCharacters = 0;
+
+export function reportPrinted(text: string): void {
+  const room = MAX_PRINTED_CHARACTERS - printedCharacters;
+  if (room < 0) return;
+  printedCharacters += text.length;
+  const printed =
+    text.length > room ? `${text.slice(0, room)}\n(Further output is hidden.)\n` : text;
+  post({ kind: 'output', report: { printed } });
 }
 
 /** Checks one algorithm in this worker and reports the result. */
 export async function serveAlgorithm(input: AlgorithmInput): Promise<void> {
   workerContext.files = input.files;
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const)
-    console[name] = (...words) => reportPrinted(`${words.map(String).join(' ')}\n`);
+    console[name] = (...words) => reportPrinted(`${format(...words)}\n`);
   post({ kind: 'answer', answer: await performTask(input) });
 }
 

@@ -6,10 +6,13 @@
 
 import { timeLimit } from '../stopwatch.js';
 
-/** `paused` suspends the time limit, as it is at first. Every other message restarts it. */
+/**
+ * `paused` suspends the time limit, as it is at first. `output` is a report that shows no progress,
+ * so it leaves the limit alone. Every other message restarts it.
+ */
 export type WorkerMessage<Report, Answer> =
   | { readonly kind: 'alive' | 'paused' }
-  | { readonly kind: 'report'; readonly report: Report }
+  | { readonly kind: 'report' | 'output'; readonly report: Report }
   | { readonly kind: 'answer'; readonly answer: Answer };
 
 /** How a request has ended. */
@@ -71,9 +74,8 @@ export class WorkerSupervisor {
       worker.onerror = ({ message }) => end({ kind: 'crash', message });
       worker.onmessage = ({ data }: MessageEvent<WorkerMessage<Report, Answer>>) => {
         if (worker !== this.#running) return;
-        hasTimedOut =
-          data.kind === 'paused' || timeout === undefined ? undefined : timeLimit(timeout);
-        if (data.kind === 'report') onReport(data.report);
+        if (data.kind !== 'output') hasTimedOut = limitAfter(data.kind, timeout);
+        if ('report' in data) onReport(data.report);
         else if (data.kind === 'answer') end(data);
       };
       worker.postMessage(request);
@@ -96,6 +98,10 @@ export class WorkerSupervisor {
     this.#spare?.terminate();
     this.#spare = undefined;
   }
+}
+
+function limitAfter(kind: string, timeout: number | undefined): (() => boolean) | undefined {
+  return kind === 'paused' || timeout === undefined ? undefined : timeLimit(timeout);
 }
 
 /** The worker's side of the protocol. Call this before any user code can replace `postMessage`. */
