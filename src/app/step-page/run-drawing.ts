@@ -9,12 +9,19 @@ const MAX_MOVING = 300;
 
 /** The diagram of a run. When a step rolls back events, the cut sweeps over them. */
 export class RunDrawing {
-  readonly #drawing = new Drawing();
-  readonly element = this.#drawing.element;
+  readonly #drawing: Drawing;
+  readonly element: HTMLElement;
   readonly #motion = new Motion();
   #step: number | undefined;
 
-  constructor(readonly subject: AnnotatedRun) {}
+  constructor(readonly subject: AnnotatedRun) {
+    // A replicated log only moves forward.
+    const isLog = subject.steps[0]?.learned !== undefined;
+    this.#drawing = new Drawing(
+      isLog ? { kept: 'has happened', undone: 'still to come' } : { kept: 'not rolled back' },
+    );
+    this.element = this.#drawing.element;
+  }
 
   show(step: number, width: number): void {
     const { steps, run } = this.subject;

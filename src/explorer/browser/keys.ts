@@ -47,6 +47,9 @@ export function listenTo(element: HTMLElement, keys: Keys): void {
 function isUsed({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false;
   if (document.querySelector('dialog[open]') !== null) return true;
+  // A slider needs only the keys that move it, and in a presentation those belong to the presenter.
+  if (target.matches('[type=range]'))
+    return /^(?:Arrow|Page|Home|End)/.test(key) && !target.closest('[data-presented]');
   if (target.matches('input, select, textarea, .editor')) return true;
   return (
     (key === 'Enter' && target.matches('button, summary, a')) ||

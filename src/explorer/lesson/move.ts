@@ -16,8 +16,12 @@ export function applyMove(model: Model, run: Execution, move: Handle): Execution
     return failureCount(next) > model.f ? undefined : next;
   }
   // The limit is checked first, because a new crash can hide an earlier one.
-  const hasNoCrashLeft = !crashIn(run, process) && failureCount(run) >= model.f;
-  return hasNoCrashLeft ? undefined : applyCrash(model, run, move);
+  return mayCrash(model, run, process) ? applyCrash(model, run, move) : undefined;
+}
+
+/** Whether a process may lose messages, because it has crashed already or a crash is left. */
+export function mayCrash(model: Model, run: Execution, process: number): boolean {
+  return crashIn(run, process) !== undefined || failureCount(run) < model.f;
 }
 
 function applyLoss(run: Execution, move: MessageHandle): Execution {

@@ -15,7 +15,7 @@ import { type DomAttributes, fill, h, path, svgElement } from '../dom.js';
 export const [MIN_SCALE, MAX_SCALE] = [0.92, 1.4];
 
 /** Legend labels that also suit a run in progress, as shown on a page. */
-const LEGEND_LABELS: LegendWords = { kept: 'not rolled back', cut: 'current states' };
+const LEGEND_LABELS: LegendWords = { cut: 'current states' };
 
 /** A diagram with its legend. It is redrawn whenever the available space changes. */
 export class Drawing {
@@ -24,8 +24,11 @@ export class Drawing {
   readonly element = h('div', {}, this.#panels, this.#legend);
   #redraw: (() => void) | undefined;
 
-  /** A diagram that would have to shrink below `MIN_SCALE` is split into several panels. */
-  constructor() {
+  /**
+   * A diagram that would have to shrink below `MIN_SCALE` is split into several panels.
+   * @param labels the legend's words for a run in progress
+   */
+  constructor(readonly labels: LegendWords = {}) {
     new ResizeObserver(() => requestAnimationFrame(() => this.#redraw?.())).observe(this.element);
   }
 
@@ -39,7 +42,7 @@ export class Drawing {
     const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
     fill(this.#panels, panelElements(panels, description, scale));
     // A finished recovery is no longer in progress, and its cut is the recovery line.
-    const labels = diagram.rollbacks ? {} : LEGEND_LABELS;
+    const labels = diagram.rollbacks ? {} : { ...LEGEND_LABELS, ...this.labels };
     fill(this.#legend, legendOf([diagram], labels).map(legendItem));
   }
 }

@@ -2,7 +2,7 @@ import { type Board, type BoardMessage, boardMessages } from '../../../draw/boar
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { compare } from '../../../similarity/link/comparison.js';
-import { applyMove, crashIn } from '../move.js';
+import { applyMove, crashIn, mayCrash } from '../move.js';
 import type { Puzzle, PuzzleState } from '../scene.js';
 import { withVerb } from '../step-sentences.js';
 
@@ -14,24 +14,8 @@ const FLOODING = {
   draw,
   handles: (play) => boardMessages(board(play)).filter(({ arrives, isNews }) => isNews || !arrives),
   reply(play) {
-    const { decisions, comparison } = board(play);
-    const deciding = (value: string): readonly number[] =>
-      comparison.processes.filter((p) => !crashIn(play.run, p) && decisions[p] === value);
-    const [zero, one] = [deciding('0'), deciding('1')];
-    if (zero.length === 0)
-      return 'No correct process learns of the 0, so they all decide 1. Restore a message.';
-    const last = carriers(play).find(({ round }) => round === 3);
-    if (last)
-      return (
-        `The 0 stayed hidden from p${last.to} for two rounds, but p${last.process} reveals it in ` +
-        'round 3. Try to stop that!'
-      );
-    const [first, second] = carriers(play).filter(({ round }) => round === 1);
-    if (one.length === 0)
-      return second
-        ? 'Every correct process still learns of the 0. Let p0 reach only one process in round 1.'
-        : `Only p${first!.to} receives the 0 in round 1. Now crash p${first!.to} in round 2, so ` +
-            'that it tells only one process.';
+    const [zero, one] = [deciding(play, '0'), deciding(play, '1')];
+    if (zero.length === 0 || one.length === 0) return advice(play);
     return {
       done:
         `${withVerb(zero, 'decide')} 0 but ${withVerb(one, 'decide')} 1. One crash per ` +
@@ -50,6 +34,34 @@ const FLOODING = {
     return round === 3 || applyMove(comparison.model, run, surplus) ? surplus : lost.at(-1)!;
   },
 } satisfies Partial<Puzzle>;
+
+function deciding(play: PuzzleState, value: string): readonly number[] {
+  const { decisions, comparison } = board(play);
+  return comparison.processes.filter((p) => !crashIn(play.run, p) && decisions[p] === value);
+}
+
+/** What to try while the correct processes still agree. */
+function advice(play: PuzzleState): string {
+  if (deciding(play, '0').length === 0)
+    return 'No correct process learns of the 0, so they all decide 1. Restore a message.';
+  const last = carriers(play).find(({ round }) => round === 3);
+  if (last)
+    return (
+      `The 0 stayed hidden from p${last.to} for two rounds, but p${last.process} reveals it in ` +
+      'round 3. Try to stop that!'
+    );
+
+  const { run, comparison } = play;
+  const [first, second] = carriers(play).filter(({ round }) => round === 1);
+  const next = first && !second ? first.to : 0;
+  const wasted = run.crashes.find(({ process }) => process !== 0);
+  if (wasted && !mayCrash(comparison.model, run, next))
+    return `p${next} passes the 0 on, but both crashes are in use. Restore p${wasted.process}’s messages.`;
+  return next === 0
+    ? 'Every correct process still learns of the 0. Let p0 reach only one process in round 1.'
+    : `Only p${next} receives the 0 in round 1. Now crash p${next} in round 2, so that it tells ` +
+        'only one process.';
+}
 
 /** The messages that bring the 0 to a process that did not know it. */
 function carriers(play: PuzzleState): readonly BoardMessage[] {
@@ -79,9 +91,7 @@ export const breakIt: Puzzle = {
     'This is the algorithm from the first scene, with a second round. Each crash keeps the 0 ' +
     'hidden from some process for one more round.',
   model: { n: 4, f: 2, rounds: 2 },
-  whenForbidden: () =>
-    'Only two crashes are allowed. Let p0 reach just one process in round 1, then crash that ' +
-    'process in round 2.',
+  whenForbidden: (play) => `Only two crashes are allowed. ${advice(play)}`,
 };
 
 export const enough: Puzzle = {

@@ -36,10 +36,12 @@ export class BoardFrame {
     this.legend = legend;
     // The copy of the inputs would hide their handles, so it only appears after scrolling.
     const onscroll = () => set(this.element, 'data-scrolled', this.element.scrollLeft > 0);
+    const names = pinnedColumn(element, 'names');
+    names.onclick = ({ clientY }) => touch(this.#inputAt(clientY));
     this.element = h(
       'section',
       { 'aria-label': 'The execution', tabindex: 0, onscroll },
-      pinnedColumn(element, 'names'),
+      names,
       element,
       pinnedColumn(element, 'decisions'),
     );
@@ -53,6 +55,16 @@ export class BoardFrame {
       height: `${height}em`,
     });
     this.#view.show(board);
+  }
+
+  /** The name of the input handle at this height of the window, even if it is scrolled away. */
+  #inputAt(y: number): string | undefined {
+    const distanceOf = (name: string): number => {
+      const box = this.element.querySelector(`[data-handle="${name}"]`)?.getBoundingClientRect();
+      return box ? Math.abs(box.top + box.height / 2 - y) : Number.POSITIVE_INFINITY;
+    };
+    const inputs = (this.#board?.handles ?? []).filter(({ kind }) => kind === 'input');
+    return inputs.map(handleName).sort((a, b) => distanceOf(a) - distanceOf(b))[0];
   }
 
   /** Scrolls no further than is needed to show the current round, or its end and decisions. */

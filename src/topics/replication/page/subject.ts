@@ -78,9 +78,10 @@ function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verd
     return { tone: 'bad', words: `Violated: ${violationText(violation, DEFAULT_NAMES)}.` };
   const rest =
     underway.length === 0
-      ? 'No message is'
+      ? 'no message is'
       : `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
-  return { tone: 'good', words: `Safe so far: ${SAFETY_WORDS}. ${rest} still in transit.` };
+  const words = `Safe so far: ${SAFETY_WORDS}. After the last step, ${rest} still in transit.`;
+  return { tone: 'good', words };
 }
 
 /** `lengths` gives each server's event count after every step. */

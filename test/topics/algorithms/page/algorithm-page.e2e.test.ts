@@ -107,3 +107,20 @@ function inView({ page }: Visit, selector: string): Promise<boolean[]> {
     }),
   );
 }
+
+test('on a phone, an input can be tapped after scrolling, and a refusal is on the screen', async () => {
+  const address = await chromium.write('explore --algorithm floodset -n 4 -f 2 -r 2');
+  const { page } = await chromium.visit(address, { viewport: { width: 375, height: 667 } });
+  const execution = page.getByLabel('Execution', { exact: true });
+  await page.locator('[data-handle]').first().waitFor();
+  await page.getByLabel('The execution').evaluate((frame) => frame.scrollTo(999, 0));
+  const before = await execution.inputValue();
+  await page.locator('[data-scrolled] .pinned-names').click();
+  expect(await execution.inputValue()).not.toBe(before);
+
+  await execution.fill('0000 p0@1 p1@1 p2@1');
+  await execution.press('Enter');
+  await page.evaluate(() => scrollTo(0, 0));
+  const box = await page.getByText('Not possible').boundingBox();
+  expect(box!.y + box!.height).toBeLessThanOrEqual(667);
+});
