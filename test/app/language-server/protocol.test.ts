@@ -29,9 +29,10 @@ test.each([[[{ method: 'exit' }]], [[]]])(
 );
 
 test('a cancelled request gets RequestCancelled', async () => {
-  const text = '000 ≈ 111\n';
+  // Checking this takes many time slices, between which the cancellation is read.
+  const text = 'sameview/chain 1\nn=150 f=1\nα^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i\n';
   const uri = 'file:///long.chain';
-  const position = { line: 0, character: 1 };
+  const position = { line: 2, character: 1 };
   const range = { start: position, end: position };
   const { responses } = await session(
     INITIALIZE,
@@ -39,9 +40,8 @@ test('a cancelled request gets RequestCancelled', async () => {
       method: 'textDocument/didOpen',
       params: { textDocument: { uri, languageId: '', version: 1, text } },
     },
-    // Sending this first keeps the test from depending on how long the work takes.
-    { method: '$/cancelRequest', params: { id: 2 } },
     { id: 2, method: 'textDocument/codeAction', params: { textDocument: { uri }, range } },
+    { method: '$/cancelRequest', params: { id: 2 } },
   );
   expect(responses[1]).toMatchObject({ id: 2, error: { code: LSPErrorCodes.RequestCancelled } });
 });
