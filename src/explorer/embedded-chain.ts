@@ -61,8 +61,9 @@ function writtenChain({ model, executions, witnesses, gaps, ownNames }: GivenCha
         named(() => ''),
         paths!.between(all[i]!, execution),
       );
-    // A file need not name a witness, and an invalid link has none. A `Step` allows that too.
-    const witness = (witnesses[i + 1] ?? undefined) as number;
+    // A file may name no witness, or a process that does not exist. A `Step` need not have one.
+    const written = witnesses[i + 1] ?? -1;
+    const witness = (written >= 0 && written < model.n ? written : undefined) as number;
     return { kind: 'link', changes: changesBetween(all[i]!, execution), witness };
   });
   const derivation = groupSteps(all[0]!, steps);

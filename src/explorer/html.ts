@@ -41,7 +41,8 @@ export function* explorerPage(
   assets: PageAssets,
   { front, source }: { front?: EntryScript; source?: ChainSource | undefined } = {},
 ): Work<string> {
-  const planned = subject && ('steps' in subject ? subject : yield* withPlan(subject));
+  const isChain = subject?.kind === 'given' || subject?.kind === 'generated';
+  const planned = isChain ? yield* withPlan(subject) : subject;
   const own = subject ? escapedScript('steps' in subject ? assets.steps : assets.script) : '';
   const [script, deferredScript] = front ? [escapedScript(front.script), own] : [own, ''];
   const editor = source || (subject && isEditable(subject)) ? assets.editor : '';

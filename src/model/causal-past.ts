@@ -19,7 +19,7 @@ export class CausalPast {
     readonly process: number,
   ) {
     this.lastRound = delivery.rounds;
-    while (!delivery.completes(process, this.lastRound)) this.lastRound--;
+    while (this.lastRound > 0 && !delivery.completes(process, this.lastRound)) this.lastRound--;
     for (let round = this.lastRound; round >= 0; round--)
       this.#arrivals.set(round, this.#arrivalsAfter(round));
   }

@@ -28,9 +28,9 @@ async function errorOnPage(text: string) {
 law([fc.constantFrom(...DRAFTS)], { numRuns: draws(100) })(
   "a rejected draft's page has the hint that check gives",
   async (text) => {
-    const { exit, stdout } = await sameview('check - --reporter json', { stdin: text });
-    if (!premise(exit !== 0)) return;
+    const { stdout } = await sameview('check - --reporter json', { stdin: text });
     const [error] = JSON.parse(stdout).diagnostics;
+    if (!premise(error !== undefined)) return;
 
     const editor = await inEditor(text);
     expect((await editor.findFix?.())?.hint).toBe(error.hint);

@@ -45,8 +45,8 @@ const HELP = `
 The page is a single file that works offline. At a terminal, without -o, it is written to
 sameview.html and opened in a browser. Without arguments, the page opens on the lesson.
 The exit code is 0 once the page is written, even if it shows a rejected chain.
-Statements, pieces or lemmas that give no chain exit with 2, and the page shows
-their false link. With --terminal, ? lists the keys.
+A file that gives no chain exits with 2, and the page shows its error.
+With --terminal, ? lists the keys.
 `;
 
 export const declare: Declare = (command, context, toAction) => {

@@ -19,7 +19,8 @@ const load = once(async () => {
   document.head.append(h('script', {}, await script.text()));
 });
 
-export function editMode(subject: ChainSubject, addressBar: AddressBar): Mode {
+/** Without a `subject`, the page must contain its source. */
+export function editMode(subject: ChainSubject | undefined, addressBar: AddressBar): Mode {
   const element = h('div', { class: 'mode' });
   const page = load().then(() => {
     const it = new SameviewEditPage(subject, addressBar, { ChainPage, BoardView });

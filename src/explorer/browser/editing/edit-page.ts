@@ -57,7 +57,7 @@ export class EditPage implements Mode {
 
   /** `page` has the classes of the page's own script, so that this script needs no copy. */
   constructor(
-    subject: ChainSubject,
+    subject: ChainSubject | undefined,
     readonly addressBar: AddressBar,
     readonly page: { readonly ChainPage: typeof ChainPage; readonly BoardView: typeof BoardView },
   ) {
@@ -252,7 +252,7 @@ export class EditPage implements Mode {
 }
 
 /** The file that the page was made from, or else its chain written out. */
-function sourceOf(subject: ChainSubject): ChainSource {
+function sourceOf(subject: ChainSubject | undefined): ChainSource {
   const embedded = embeddedText('source');
-  return embedded ? JSON.parse(embedded) : writtenSource(subject);
+  return subject && !embedded ? writtenSource(subject) : JSON.parse(embedded);
 }

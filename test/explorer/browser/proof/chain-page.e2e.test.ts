@@ -293,7 +293,7 @@ describe('the page of a chain that the user wrote', () => {
     const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p1 000 p0@1-p2\n';
     const visit = await chromium.explore('-', { stdin });
     expect(await visit.text('.verdict')).toMatch(
-      /^valid so far: 1 link, but not the lower bound \(a valid chain from 000 to 000 p0@1-p2\)/,
+      /^unfinished: 1 link, but not the lower bound \(a valid chain from 000 to 000 p0@1-p2\)/,
     );
     expect(await visit.count('.verdict[data-tone=open]')).toBe(1);
     await visit.sees('The only link was just checked');

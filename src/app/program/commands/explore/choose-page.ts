@@ -1,7 +1,11 @@
 import { buildPage } from '../../../../commands/explore/build-page.js';
 import { pageFacts } from '../../../../commands/explore/facts.js';
-import { proofPage } from '../../../../commands/explore/proof-page.js';
-import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
+import {
+  errorPageFor,
+  type ProofPage,
+  proofPage,
+} from '../../../../commands/explore/proof-page.js';
+import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type InputFile, openFile, openFor } from '../../../../commands/framework/input/input.js';
 import { assertNoOutputAmong } from '../../../../commands/framework/input/joined-input.js';
@@ -58,28 +62,30 @@ async function pageOfProof(
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
   const { file } = found;
-  const { subject, source, error } = await proofPage(context, found, options).catch(
-    async (failure: unknown) => {
-      // Most errors in a proof are shown on its page, so the user may look for one.
-      const isInProof = failure instanceof CommandError && failure.diagnostic.at !== undefined;
-      if (isInProof && !options.terminal) {
-        await context.note('note: no page was written, because it cannot show this error\n');
-      }
-      throw failure;
-    },
+  const page = await proofPage(context, found, options).catch((failure: unknown) =>
+    errorPageFor(failure, options),
   );
-  const facts = file && (() => pageFacts(subject));
-  const outcome: Answer = error ? failedAnswer('explore', error) : { outcome: 'holds', facts };
+  const { subject } = page;
   if (subject.kind === 'ring' || subject.kind === 'run') context.assertApplicable('otherPage');
-  else if (options.terminal) {
+  else if (options.terminal && subject.kind !== 'error') {
     const { exploreInTerminal } = await import('../../../../commands/explore/terminal.js');
     return {
-      ...outcome,
+      ...outcomeOf(page, file !== undefined),
       ...(await exploreInTerminal(context, subject, { step: options.step, file })),
     };
   }
-  const page = await buildPage(context, subject, await context.pageAssets(), { source });
-  return { ...outcome, page };
+  return answerWith(context, page, file !== undefined);
+}
+
+async function answerWith(context: Context, page: ProofPage, isOfFile: boolean): Promise<Answer> {
+  const { subject, source } = page;
+  const html = await buildPage(context, subject, await context.pageAssets(), { source });
+  return { ...outcomeOf(page, isOfFile), page: html };
+}
+
+function outcomeOf({ subject, error }: ProofPage, isOfFile: boolean): Answer {
+  if (error) return failedAnswer('explore', error);
+  return { outcome: 'holds', facts: isOfFile ? () => pageFacts(subject) : undefined };
 }
 
 /** @throws CommandError unless these paths can be the vector-clock logs of one run */
@@ -142,9 +148,12 @@ async function pageOfRun(
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
   context.assertApplicable('otherPage');
-  const subject = await (await import('./run-subject.js')).runSubject(context, files, options);
-  const page = await buildPage(context, subject, await context.pageAssets());
-  return { outcome: 'holds', page, facts: () => pageFacts(subject) };
+  const { runSubject } = await import('./run-subject.js');
+  const page = await runSubject(context, files, options).then(
+    (subject) => ({ subject }),
+    (failure: unknown) => errorPageFor(failure, options),
+  );
+  return answerWith(context, page, true);
 }
 
 type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
