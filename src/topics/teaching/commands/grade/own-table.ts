@@ -59,17 +59,23 @@ function isAboutHeader({ diagnostic }: Invalid, table: SavedTable | undefined): 
 function isForAssignment(record: GradeRecord, table: MatchedTable, fresh: Gradebook): boolean {
   const hasSameIdentity = record.assignment === fresh.assignment.identity;
   const hasEdits = table.matches.some(isEdited);
-  const answeredRows = record.rows.filter((row) => answersIn(row, record).length > 0);
+  const answeredRows = record.rows
+    .map((row) => answersIn(row, record))
+    .filter(({ length }) => length > 0);
   const today = new Set(
     fresh.students.flatMap(({ grades }) => grades.map(({ fingerprint }) => fingerprint)),
   );
+  const answers = answeredRows.flat();
+  const unchanged = answers.filter((answer) => today.has(answer)).length;
 
-  // The same submissions may have been graded with a wrong option, which is now being corrected.
-  if (answeredRows.some((row) => answersIn(row, record).some((answer) => today.has(answer)))) {
-    return hasSameIdentity || record.assignment === undefined || !hasEdits;
+  if (hasSameIdentity) {
+    // One student may replace every answer, but a whole class does not.
+    return unchanged > 0 || !hasEdits || answeredRows.length <= 1;
   }
-  // One student may replace every answer, but a whole class does not.
-  return hasSameIdentity && (!hasEdits || answeredRows.length <= 1);
+  // The same submissions may have been graded by 1.x, or with a wrong option that is now corrected.
+  // A few answers to another worksheet can be the same by chance.
+  const hasSameSubmissions = unchanged > answers.length / 2;
+  return hasSameSubmissions && (record.assignment === undefined || !hasEdits);
 }
 
 /** The fingerprints of the files that a student had submitted. */
