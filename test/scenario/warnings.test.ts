@@ -108,3 +108,9 @@ test.each([
   const outcome = { result: resultOf({ exit: 0 }), differences: CHANGED, update: proof(rounds) };
   expect(codesOf('check a', proof(2), outcome)).toEqual(codes);
 });
+
+test('an update that records an error in place of a proven algorithm gets a warning', () => {
+  const outcome = { result: resultOf({ exit: 2 }), differences: CHANGED, update: { exit: 2 } };
+  const codes = codesOf('refute a.py', { result: { verdict: 'proven' } }, outcome);
+  expect(codes).toEqual(['scenario.lost-proof']);
+});
