@@ -52,11 +52,13 @@ function participant(id: string, name = id): string {
     : `  participant ${id} as ${escapeMermaid(name) || BLANK}`;
 }
 
-/** This many characters fit into a note over two processes. Mermaid wraps only on request. */
+/** A note over two processes has room for this many characters. Mermaid wraps only on request. */
 const NOTE_WIDTH = 30;
 
 function note(processes: string, words: string): string {
-  return `  Note over ${processes}:${words.length > NOTE_WIDTH ? 'wrap:' : ''} ${words}`;
+  // A note over one process grows with its text, until it covers its neighbours.
+  const room = processes.includes(',') ? NOTE_WIDTH : 2 * NOTE_WIDTH;
+  return `  Note over ${processes}:${words.length > room ? 'wrap:' : ''} ${words}`;
 }
 
 function cellLines(
