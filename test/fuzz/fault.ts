@@ -36,10 +36,11 @@ async function attempt({ argv, stdin }: Case, folder: string): Promise<string | 
   const io = testIo({ stdin, signal: abort.signal });
   const words = argv.map((word) => (word === OUTPUT ? join(folder, OUTPUT) : word));
   const exit = await run(words, io).finally(() => clearTimeout(clock));
-  // These exit with 2 for a false statement too, although they have read it and show its link.
-  const showsFalseLink =
-    ['draw', 'explore'].includes(argv[0]!) && /^\S+:\d+:\d+: link\./m.test(io.written.stderr);
-  const isUnread = exit === 2 && !showsFalseLink;
+  // `draw` exits with 2 for a false statement too, although it has read it and shows its link.
+  // `explore` writes a page for any error in its file.
+  const showsFalseLink = argv[0] === 'draw' && /^\S+:\d+:\d+: link\./m.test(io.written.stderr);
+  const showsError = argv[0] === 'explore' && !/: usage: /.test(io.written.stderr);
+  const isUnread = exit === 2 && !showsFalseLink && !showsError;
   const fault = argv.includes(OUTPUT) ? faultOfFiles(exit, isUnread, folder) : undefined;
   return fault ?? faultIn(exit, io.written);
 }

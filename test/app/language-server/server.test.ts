@@ -157,7 +157,7 @@ test('an unfinished chain has its goals at its end, and code actions finish it',
 
 test('an invalid link without a fix gets the next step of the execution before it', async () => {
   const editor = await Editor.open('answer.chain');
-  await editor.write('sameview/chain 1\nn=4 f=2\n0000\n~ 0110 p0@1\n');
+  await editor.write('sameview/chain 1\nn=4 f=2\n0000\n~ 1110 p3@1\n');
   const actions = await editor.askAt<CodeAction[]>('codeAction', 3, 0);
   expect(actions.map(({ title }) => title)).toEqual(['Insert the next step after line 3']);
   await editor.close();

@@ -4,7 +4,7 @@ import { editedLines } from '../../../src/support/input/fix.js';
 import { sameview } from '../../app/cli/sameview.js';
 
 const SILENCED = 'n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n';
-const WRONG_LINK = 'n=4 f=2\n0000\n~ 0000 p0@2-p3\n~ 1111 p1@1\n~ 1111\n';
+const WRONG_LINK = 'n=4 f=2\n0000\n~ 0000 p0@2-p3\n~ 1111 p3@1\n~ 1111\n';
 
 describe('the open goals', () => {
   test.each([
@@ -143,8 +143,8 @@ describe('the next line', () => {
   });
 
   test('is inserted within a line that has the invalid link', async () => {
-    expect(await continued('n=4 f=2\n0000 ~ 0000 p0@2-p3 ~ 1111 p1@1')).toBe(
-      'n=4 f=2\n0000 ~ 0000 p0@2-p3 ~ 0000 p0@2-p2,p3 ~ 1111 p1@1',
+    expect(await continued('n=4 f=2\n0000 ~ 0000 p0@2-p3 ~ 1111 p3@1')).toBe(
+      'n=4 f=2\n0000 ~ 0000 p0@2-p3 ~ 0000 p0@2-p2,p3 ~ 1111 p3@1',
     );
   });
 

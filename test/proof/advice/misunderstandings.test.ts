@@ -170,6 +170,7 @@ test.each([
   ['r', 'C_m ~ A_{k,n}^m', 'A_{k,r}^m ~ A_{k,r+1}^m'],
 ])('a definition with the index %s is not bent to fit a statement', async (index, ...lines) => {
   const definitions = ['C_m := 1^m 0^{n-m}', `A_{k,${index}}^m := C_m p_k@1:p_1..p_${index}`];
-  const { fix } = await errorIn(chain('n=4 f=1 first=1', ...definitions, ...lines));
+  const { at, fix } = await errorIn(chain('n=4 f=1 first=1', ...definitions, ...lines));
+  expect(at.line).toBe(5);
   expect(fix ? written({ fix }).join() : '').not.toContain(':=');
 });

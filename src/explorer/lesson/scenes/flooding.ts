@@ -56,7 +56,10 @@ function advice(play: PuzzleState): string {
   const next = first && !second ? first.to : 0;
   const wasted = run.crashes.find(({ process }) => process !== 0);
   if (wasted && !mayCrash(comparison.model, run, next))
-    return `p${next} passes the 0 on, but both crashes are in use. Restore p${wasted.process}’s messages.`;
+    return (
+      `p${next} passes the 0 on, but both crashes are in use. ` +
+      `Restore p${wasted.process}’s messages.`
+    );
   return next === 0
     ? 'Every correct process still learns of the 0. Let p0 reach only one process in round 1.'
     : `Only p${next} receives the 0 in round 1. Now crash p${next} in round 2, so that it tells ` +

@@ -52,11 +52,14 @@ describe('explore', () => {
     ['sameview/chain 1\nn=3 f=1 rounds=1\n000\n111\n', 'format.syntax'],
     ['{"format":"sameview/chain"', 'format.'],
     ['p0: a?\np1: a? a!\n', 'run.'],
-  ])('input that is neither a chain nor a run is rejected: %j', async (stdin, code) => {
-    const { exit, stdout, stderr } = await sameview('explore -', { stdin });
-    expect([exit, stdout]).toEqual([2, '']);
-    expect(stderr).toContain(code);
-  });
+  ])(
+    'input that is neither a chain nor a run gets a page with its error: %j',
+    async (stdin, code) => {
+      const { exit, stdout, stderr } = await sameview('explore -', { stdin });
+      expect([exit, stdout.includes('{"kind":"error"')]).toEqual([2, true]);
+      expect(stderr).toContain(code);
+    },
+  );
 
   slowTest('the page holds only part of a very long chain, and says which part', async () => {
     const chain = `${START}${'~p1 000 p0@1-p2\n~p1 000\n'.repeat(10_010)}`;
@@ -158,7 +161,7 @@ describe('explore with one log for each host', () => {
   test.each([
     [b, 'add --log'],
     [`${b} --header header.json`, 'concatenate the logs'],
-    [`${b} --log --execution 1`, 'cannot choose an execution'],
+    [`${b} --log --execution 2`, 'no execution 2'],
     ['--log page.html', '-o page.html'],
   ])('explains a second argument that it cannot read (%#)', async (rest, words) => {
     const { exit, stderr } = await sameview(`explore ${a} ${rest}`);

@@ -114,12 +114,12 @@ test('a phone shows the goals whole, and the board stays still when they change'
 });
 
 test('an invalid link without a fix gets the goals of the execution before it', async () => {
-  const visit = await editFile('sameview/chain 1\nn=4 f=2\n0000\n~ 0110 p0@1\n');
+  const visit = await editFile('sameview/chain 1\nn=4 f=2\n0000\n~ 1110 p3@1\n');
   expect(await visit.page.locator('.goals').isVisible()).toBe(false);
   await visit.click('Find a fix');
   await visit.click('Show next line');
   await visit.click('Insert');
-  expect(await editorText(visit)).toMatch(/\n0000\n~p\d 0000 p0@2\S+\n~ 0110 p0@1\n$/);
+  expect(await editorText(visit)).toMatch(/\n0000\n~p\d 0000 p0@2\S+\n~ 1110 p3@1\n$/);
 });
 
 test('Edit opens the chain on the screen, and Documents has the edited one', async () => {

@@ -33,7 +33,7 @@ law([knownSpelling], { numRuns: draws(100) })(
   '--strict accepts only plain notation, without markup',
   async (spelling) => {
     const stdin = spelled(CHAIN, spelling);
-    const { exit } = await sameview('check - --strict', { stdin });
+    const { exit } = await sameview('check - --strict --claim similar', { stdin });
     expect(exit === 0, stdin).toBe(stdin === CHAIN);
   },
 );
