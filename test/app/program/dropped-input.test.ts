@@ -179,6 +179,8 @@ test.each([
   ['generate -n 3 -f 1 --latex', /"sameview draw -n 3 -f 1 --format tikz"/],
   ['draw -n 3 -f 1 --view p1', /"sameview draw -n 3 -f 1 --highlight p1"/],
   ['draw -n 3 -f 1 --one-based', /"sameview draw -n 3 -f 1 --first-process 1"/],
+  ['draw -n 3 -f 1 --variants 2', /"sameview worksheet -n 3 -f 1 --variants 2"/],
+  ['draw proof.chain --variants 2', /hint: for several versions of a worksheet/],
   ['chain 4 1', /did you mean "sameview generate -n 4 -f 1"/],
   ['worksheet --agreement 2', /hint: run "sameview worksheet --help"/],
   ['check --agreement 2', /states its own k/],

@@ -24,11 +24,15 @@ export async function siblingHint(context: UsageContext): Promise<string | undef
   );
   for (const sibling of SIBLINGS.filter((other) => other !== name)) {
     const operands = await context.dryRun([sibling, ...rest]);
-    // `expand` parses a line without a file, but has nothing to do then.
-    if (operands && (sibling !== 'expand' || operands.length > 0))
+    if (operands && canUse(sibling, operands))
       return `that belongs to ${sibling}; ${await didYouMean([[sibling, ...rest]], context)}`;
   }
   return undefined;
+}
+
+/** `expand` has nothing to do without a proof, and the file of `worksheet` is not a proof. */
+function canUse(sibling: string, proofs: readonly string[]): boolean {
+  return sibling !== (proofs.length === 0 ? 'expand' : 'worksheet');
 }
 
 /** A part of a chain, by its first and last execution, and the rest of the command line. */
