@@ -20,7 +20,7 @@ import type { Setting } from '../../../topics/algorithms/algorithm/setting-model
 import type { Request } from '../../../topics/algorithms/analyses/plan/request.js';
 import type { ReplaySetting } from '../../../topics/algorithms/analyses/replay.js';
 import type { ValenceRequest } from '../../../topics/algorithms/analyses/valence/valence.js';
-import { isOption } from '../options/unknown.js';
+import { isOption } from '../options/tables.js';
 
 /** The options of `refute`. Only `n` and `f` are required. */
 export interface RefuteOptions extends Request {

@@ -3,7 +3,6 @@ import { OptionRules } from '../../../commands/framework/declare/option-rules.js
 import {
   InvalidValue,
   type OptionSpec,
-  type OptionTable,
   type ParsedOptions,
 } from '../../../commands/framework/declare/option-spec.js';
 import { modelOf } from '../../../commands/model/model-of.js';
@@ -11,7 +10,14 @@ import { type QuestionOptions, questionIn } from '../../../commands/model/questi
 import { textOf } from '../../../commands/options/execution.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { quote } from '../../../support/text/json.js';
-import { type FunctionName, isStrict, longFlag, MODEL_OPTIONS, TABLES } from './tables.js';
+import {
+  type FunctionName,
+  isStrict,
+  longFlag,
+  MODEL_OPTIONS,
+  nameInTable,
+  TABLES,
+} from './tables.js';
 
 /* The one place in which the six functions' options are validated. */
 
@@ -39,14 +45,6 @@ function entryFor(name: FunctionName, key: string, value: unknown): NamedValues 
   if (value === false && (isStrict(name) || key !== 'uniform')) return {};
   const found = nameInTable(name, key);
   return found ? { [found]: value } : {};
-}
-
-/** An option may also be named after its long flag, as `processes` is for `n`. */
-export function nameInTable(name: FunctionName, key: string): string | undefined {
-  const table: OptionTable = TABLES[name];
-  if (Object.hasOwn(table, key)) return key;
-  const flag = `--${key.replace(/[A-Z]/g, (it) => `-${it.toLowerCase()}`)}`;
-  return Object.keys(table).find((it) => longFlag(table[it]!) === flag);
 }
 
 /** Gives a command the options that commander would give it. @throws CommandError */

@@ -60,6 +60,21 @@ export const UNPARSED: Readonly<Record<FunctionName, readonly string[]>> = {
   draw: ['strict', 'force'],
 };
 
+const FUNCTIONS = Object.keys(TABLES) as readonly FunctionName[];
+
+/** Whether any of the six functions has this option. */
+export function isOption(key: string): boolean {
+  return FUNCTIONS.some((it) => nameInTable(it, key) || UNPARSED[it].includes(key));
+}
+
+/** An option may also be named after its long flag, as `processes` is for `n`. */
+export function nameInTable(name: FunctionName, key: string): string | undefined {
+  const table: OptionTable = TABLES[name];
+  if (Object.hasOwn(table, key)) return key;
+  const flag = `--${key.replace(/[A-Z]/g, (it) => `-${it.toLowerCase()}`)}`;
+  return Object.keys(table).find((it) => longFlag(table[it]!) === flag);
+}
+
 /** `--min-links`. */
 export function longFlag({ flags }: OptionSpec): string {
   return /--[\w-]+/.exec(flags)![0];

@@ -3,10 +3,8 @@ import type { OptionSpec } from '../../../commands/framework/declare/option-spec
 import { isWithin, MAX_VALUES } from '../../../kernel/model/model.js';
 import { closest, editDistance } from '../../../support/text/closest.js';
 import { quote } from '../../../support/text/json.js';
-import { type NamedValues, nameInTable, ownOptions, parsedOptions } from './read.js';
-import { type FunctionName, isStrict, TABLES, UNPARSED } from './tables.js';
-
-const FUNCTIONS = Object.keys(TABLES) as readonly FunctionName[];
+import { type NamedValues, ownOptions, parsedOptions } from './read.js';
+import { type FunctionName, isOption, isStrict, TABLES, UNPARSED } from './tables.js';
 
 const DEFAULTS = { failures: 'crash', values: 2, first: 0, strategy: 'textbook', uniform: false };
 
@@ -30,11 +28,6 @@ export function assertKnownOptions(name: FunctionName, settings: object, model?:
     if (suggestion) throw usageError(`${unknown}; use ${suggestion}`);
     throw usageError(unknown, `the options of ${name} are ${names.join(', ')}`);
   }
-}
-
-/** Whether any of the six functions has this option. */
-export function isOption(key: string): boolean {
-  return FUNCTIONS.some((it) => nameInTable(it, key) || UNPARSED[it].includes(key));
 }
 
 /**
