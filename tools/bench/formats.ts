@@ -93,6 +93,8 @@ function usageOf(words: readonly string[]): Usage {
   execFileSync('sync');
   const { status, stderr } = spawnSync('time', ['-f', '%U %S %e %M', ...words], {
     encoding: 'utf8',
+    // `check -n` would print a note about an open standard input, before the figures.
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
   if (status !== 0) throw new Error(`${words.join(' ')} failed: ${stderr}`);
   const [user = 0, system = 0, wall = 0, kibibytes = 0] = stderr.trim().split(' ').map(Number);

@@ -53,7 +53,7 @@ function inProcess(stdin: string): Task {
 const ROWS: readonly (readonly [name: string, task: Task, expected: string])[] = [
   ['decide A ≈ B, n=100, f=98', inShell(`sv similar -f 98 ${ENDS}`), 'But a chain'],
   ['build its derivation', inShell(`sv generate -n 100 -f 98 --count 2 --between ${ENDS}`), '~p'],
-  ['check α^0 ≈ α^n, n=7, f=4', inShell('sv check - -n 7 -f 4', 'α^0 ≈ α^n'), 'sketch:'],
+  ['check α^0 ≈ α^n, n=7, f=4', inShell('sv check - -n 7 -f 4', 'α^0 ≈ α^n'), 'unfinished:'],
   ['generate | check, n=7, f=4', inShell('sv generate -n 7 -f 4 | sv check -'), 'accepted:'],
   ['statements: the slides, n=100', inShell('sv check - -n 100 -f 1', SLIDES), 'No algorithm'],
   [
