@@ -16,6 +16,9 @@ const EXAMPLES = PAGES.flatMap(sectionsOf).flatMap(({ code, text }) =>
     .map(([, , , diff = '']) => [code, sideOf(diff, '-')] as const),
 );
 
+/** A page judges its one chain for the rounds that it states, whereas `check` requires more. */
+const ONLY_FOR_CHECK = ['claim.few-rounds', 'claim.skipped'];
+
 async function visitPageOf(stdin: string, options: object = PHONE): Promise<Visit> {
   const { stdout } = await sameview('explore -', { stdin });
   const visit = await chromium.visit(chromium.save(stdout), options);
@@ -44,12 +47,13 @@ test.each<readonly [string, string]>([
   ...EXAMPLES,
   ['a witness that does not exist', `${HEADER}000\n~p3 000 p0@1-p2\n`],
   ['an empty file', ''],
-])('the page for %s has its verdict and Edit on the first screen', async (_, chain) => {
+])('the page for %s has its verdict and Edit on the first screen', async (code, chain) => {
   const visit = await visitPageOf(chain);
   const { exit } = await sameview('check -', { stdin: chain });
   const verdict = await firstScreen(visit, '.gist .fault, .verdict strong');
   // Some examples are only wrong for a command with certain options.
-  expect(verdict).toMatch(exit === 0 ? /^accepted/ : /Rejected|Error|unfinished|sketch|accepted/);
+  const isAccepted = exit === 0 || ONLY_FOR_CHECK.includes(code);
+  expect(verdict).toMatch(isAccepted ? /^accepted/ : /Rejected|Error|unfinished|sketch/);
   if (exit === 2) expect(verdict).toMatch(/Rejected|Error/);
   expect(await firstScreen(visit, '[href="#edit"]')).toBe('Edit');
 });
