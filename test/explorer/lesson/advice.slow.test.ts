@@ -10,7 +10,7 @@ const NEEDS_CRASH = /(?:[Cc]rash|[Dd]rop(?: one of)?|Let|silence) p(\d)/;
 
 const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
 
-test.each(PUZZLES)('no sentence in the scene $name advises a move that is refused', (puzzle) => {
+test.each(PUZZLES)('no sentence in the scene $name advises a forbidden move', (puzzle) => {
   const game = new LessonProgress().game(puzzle);
   for (const { play, actions } of reachable(game).filter((state) => !state.play.isDone)) {
     // A scene may end with the discovery that a move needs too many crashes.

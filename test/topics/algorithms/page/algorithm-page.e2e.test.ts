@@ -108,7 +108,7 @@ function inView({ page }: Visit, selector: string): Promise<boolean[]> {
   );
 }
 
-test('on a phone, a pinned input can be tapped, and a refusal is on the screen', async () => {
+test('on a phone, a pinned input can be tapped, and an error is on the screen', async () => {
   const address = await chromium.write('explore --algorithm floodset -n 4 -f 2 -r 2');
   const { page } = await chromium.visit(address, { viewport: { width: 375, height: 667 } });
   const execution = page.getByLabel('Execution', { exact: true });

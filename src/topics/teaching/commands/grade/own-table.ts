@@ -47,7 +47,7 @@ export async function readOwnTable(
 
   const matched = matchRows(fresh, throwIfInvalid(earlier, path));
   if (record && !isForAssignment(record, matched, fresh)) {
-    throw refusal(path, 'seems to be the grade table of another assignment');
+    throw doubtfulTableError(path, 'seems to be the grade table of another assignment');
   }
   return matched;
 }
@@ -93,14 +93,17 @@ export async function assertKnownEdits(files: Files, path: string, book: Gradebo
   const edits: readonly KeptEdit[] = book.students.flatMap(({ override }) => override?.edits ?? []);
   const doubtful = edits.filter(({ doubt, isNews }) => doubt !== undefined && isNews);
   if (doubtful.some(({ doubt }) => doubt === 'origin')) {
-    throw refusal(path, "differs from today's results, and does not say which cells you edited");
+    throw doubtfulTableError(
+      path,
+      "differs from today's results, and does not say which cells you edited",
+    );
   }
   if (doubtful.length > 0 && (await readRecord(files, path)) === undefined) {
-    throw refusal(path, 'has edits that may be for another assignment');
+    throw doubtfulTableError(path, 'has edits that may be for another assignment');
   }
 }
 
-function refusal(path: string, reason: string): CommandError {
+function doubtfulTableError(path: string, reason: string): CommandError {
   return usageError(
     `${path} ${reason}`,
     `choose another name for -o, or add --overrides ${path} to keep its edits for this assignment`,
