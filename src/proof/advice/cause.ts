@@ -10,6 +10,8 @@ export interface FaultCause {
   readonly edits?: readonly FixEdit[] | undefined;
   /** Set if those edits could hide a typo, so that an edit which completes the proof beats them. */
   readonly isSecondChoice?: true;
+  /** Set if those edits change how every step is read, so they apply even if the error stays. */
+  readonly mayLeaveError?: true;
   /** Set if the reason is worth knowing above any edit, and not only above one that adds links. */
   readonly isAlwaysNamed?: true;
   /** Set if the line itself must change, so that added links would lead away from the proof. */

@@ -17,11 +17,12 @@ import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
-import { codeIn, draftOf, type FaultyDraft, lineNamingPn, linesIn } from '../fix/draft.js';
+import { codeIn, draftOf, type FaultyDraft, linesIn } from '../fix/draft.js';
 import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
 import { leftoverCrashCause } from './leftover-crash.js';
 import { colonCause } from './list-sign.js';
+import { numberingCause } from './numbering.js';
 import { fewerRoundsCause, noProofCause } from './other-size.js';
 import { forgottenReceiverCause, withReceiverAsWitness } from './receivers.js';
 import { reversedInputsCause } from './reversed-inputs.js';
@@ -56,7 +57,7 @@ export async function causesOf(
       return (
         deadEnd ?? plainCause(roundIndexHint(checked, lines)) ?? breakOffCause(statements, lines)
       );
-    const numbering = plainCause(draft && numberingHint(draft, renumbering));
+    const numbering = draft && (await numberingCause(draft, renumbering));
     return (
       numbering ??
       deadEnd ??
@@ -121,16 +122,6 @@ function roundIndexHint(
     `r is the number of rounds, so line ${found.line} defines ${formatName(found.name)} only ` +
       `for r=${definitions!.model.rounds}; for a variable, use another letter`
   );
-}
-
-/** A link may fail only because its author counts from p1, which a later line then shows. */
-function numberingHint(draft: FaultyDraft, renumbering: string): string | undefined {
-  const { fault, model } = draft;
-  const isLink = fault.kind === 'rejected' && 'standings' in fault.rejected.fault;
-  const line = isLink && lineNamingPn(draft);
-  if (!line) return undefined;
-  const last = `p${model.n}`;
-  return `line ${line} names ${last}; to number the processes p1 to ${last}, ${renumbering}`;
 }
 
 function linkCause(fault: ChainFault, checked: RejectedChain): FaultCause | undefined {

@@ -1,9 +1,11 @@
-import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Diagnostic, FixEdit } from '../../support/input/diagnostic.js';
+import { fixOf } from '../../support/input/fix.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import type { ChainFault } from '../faults/faults.js';
-import { draftOf } from '../fix/draft.js';
+import { draftOf, type FaultyDraft } from '../fix/draft.js';
 import { findFix, type TriedFix } from '../fix/find-fix.js';
+import { EditGate } from '../fix/gate.js';
 import { type HintedFix, hintedFix } from '../fix/hinted-fix.js';
 import type { FaultCause } from './cause.js';
 import type { Diagnosis } from './diagnosis.js';
@@ -65,7 +67,23 @@ async function tryHint(
   }
 
   const edits = cause?.edits ?? remedyEdits(draft);
-  return edits && hintedFix(draft, edits);
+  if (edits === undefined) {
+    return undefined;
+  }
+
+  const hinted = await hintedFix(draft, edits);
+  return hinted ?? (cause?.mayLeaveError && fixLeavingError(draft, edits));
+}
+
+async function fixLeavingError(
+  draft: FaultyDraft,
+  edits: readonly FixEdit[],
+): Promise<HintedFix | undefined> {
+  if (!(await new EditGate(draft).admits(edits))) {
+    return undefined;
+  }
+  const fix = fixOf(draft.lines, edits, draft.source.reading.lineEnd);
+  return { fix, outcome: 'This error remains after that edit.', completesProof: false };
 }
 
 /** The hint above an edit that the search has found. It gives no advice that the edit ignores. */

@@ -13,7 +13,8 @@ import { suppliedModel } from '../requirements/requirements.js';
 import { readStatements } from '../statements/read-statements.js';
 import { FixBudget } from './budget.js';
 import { codeIn } from './draft.js';
-import { type DraftTerm, draftTerms } from './draft-terms.js';
+import { type DraftTerm, type DraftTerms, draftTerms } from './draft-terms.js';
+import { countsFromOne, mentionsOfP0 } from './numbering.js';
 import { losesAnything, type Tally, tallyOf } from './tally.js';
 
 /** A chain that is to be edited, and the model in which it was checked. */
@@ -26,6 +27,8 @@ interface EditedChain {
 /** Why an edit may not be offered. */
 export type Objection =
   | { readonly kind: 'loses-comment' | 'skipped' | 'vacuous' }
+  /** The author counts from p1, and the edit names p0. */
+  | { readonly kind: 'names-p0' }
   /** In this model, the edited text fails, says less, or says more that is false. */
   | { readonly kind: 'harms'; readonly model: Model };
 
@@ -45,7 +48,8 @@ export class EditGate {
   readonly #own: Baseline;
   readonly #larger: Baseline | undefined;
   readonly #asked = once(() => this.#askedSizes());
-  readonly #repetitions = once(() => repetitionsIn(this.chain.lines, this.chain.source));
+  readonly #draft = once(() => draftTerms(this.chain.lines, this.chain.source));
+  readonly #countsFromOne = once(() => countsFromOne({ ...this.chain, ...this.#draft() }));
   /** The other sizes share a budget, because a range may have a thousand of them. */
   readonly #budget = new FixBudget();
 
@@ -64,8 +68,9 @@ export class EditGate {
   }
 
   /**
-   * An edit must keep every comment, and make nothing false, vacuous, skipped or unreadable. That
-   * must hold at each size that was asked for, and at a larger one if the text has variables.
+   * An edit must keep every comment and the author's conventions, and make nothing false, vacuous,
+   * skipped or unreadable. That must hold at each size that was asked for, and at a larger one if
+   * the text has variables.
    * @param completeFor the numbers of processes for which the edited text is known to be a proof
    */
   async objectionTo(
@@ -76,11 +81,14 @@ export class EditGate {
     const edited = editedLines(lines, edits);
     const input = await this.#open(edited);
     const { text } = await readStatements(input, suppliedModel(source.options));
-    const objection = objectionToText(lines, edits, input.reading);
+    const editedDraft = draftTerms(edited, source);
+    const objection =
+      objectionToText(lines, edits, input.reading) ??
+      (await this.#objectionToNotation(editedDraft));
     if (objection) return objection;
 
     const tally = await tallyOf(text, source.options, new FixBudget(), SHARES.whole);
-    if (await this.#isVacuous(edited, tally)) return { kind: 'vacuous' };
+    if (await this.#isVacuous(editedDraft, tally)) return { kind: 'vacuous' };
 
     const sizes = [this.#own, ...(tally?.hasVariables && this.#larger ? [this.#larger] : [])];
     for (const size of sizes.filter(({ model }) => !completeFor.includes(model.n))) {
@@ -90,10 +98,16 @@ export class EditGate {
     return this.#objectionInRange(edited);
   }
 
+  /** An edit must not rely on a meaning of the notation that its author evidently does not use. */
+  async #objectionToNotation(edited: DraftTerms): Promise<Objection | undefined> {
+    const addsP0 = mentionsOfP0(edited) > mentionsOfP0(this.#draft());
+    return addsP0 && (await this.#countsFromOne()) ? { kind: 'names-p0' } : undefined;
+  }
+
   /** Whether an edit adds `X ~ X`, or empties a statement. A complete proof is no excuse. */
-  async #isVacuous(edited: readonly string[], after: Tally | undefined): Promise<boolean> {
-    const repetitions = repetitionsIn(edited, this.chain.source);
-    if (repetitions > 0 && repetitions > this.#repetitions()) return true;
+  async #isVacuous(edited: DraftTerms, after: Tally | undefined): Promise<boolean> {
+    const repetitions = repetitionsIn(edited);
+    if (repetitions > 0 && repetitions > repetitionsIn(this.#draft())) return true;
     if (!after || after.emptyStatements === 0) return false;
     return after.emptyStatements > ((await this.#own.tally())?.emptyStatements ?? 0);
   }
@@ -185,8 +199,7 @@ export function objectionToText(
 }
 
 /** Counts the steps such as `X ~ X`. This needs only the terms, so the text may have errors. */
-function repetitionsIn(lines: readonly string[], source: CheckedSource): number {
-  const { terms } = draftTerms(lines, source);
+function repetitionsIn({ terms }: DraftTerms): number {
   const spelling = (term?: DraftTerm): string | undefined =>
     term?.body.typed.replace(/[\s{}]/g, '');
   const isRepeated = (term: DraftTerm, i: number): boolean =>

@@ -3,6 +3,7 @@ import { closest } from '../../support/text/closest.js';
 import { codeIn, type FaultyDraft, type FixCandidate, inserting, replacing } from './draft.js';
 import type { DraftSpan, DraftTerm } from './draft-terms.js';
 import { draftTerms } from './draft-terms.js';
+import { statingFirst } from './numbering.js';
 import type { OwnNotation } from './own-notation.js';
 import { nameLetters, swappedIndices } from './slips.js';
 
@@ -68,7 +69,7 @@ function otherNumbering({ lines, modelLine, checked }: FaultyDraft): readonly Fi
   const from = code.indexOf('1', column);
   const edit = stated
     ? replacing({ line, from, to: from + 1 }, '0')
-    : inserting(line, code.length, ` first=${other}`);
+    : statingFirst(lines, modelLine, other);
   const question = `did you number the processes from p${other}, and mean first=${other}?`;
   return [{ edits: [edit], question, mustComplete: other === 0 }];
 }
