@@ -3,8 +3,6 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import { faultyIn } from '../../model/failures/omissions.js';
-import { indicesOf } from '../../model/notation/definitions.js';
-import { formatName } from '../../model/notation/pattern.js';
 import { describeModel } from '../../model/variant.js';
 import { isConstructive } from '../../similarity/connect/critical-round.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
@@ -22,6 +20,7 @@ import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
 import { leftoverCrashCause } from './leftover-crash.js';
 import { colonCause } from './list-sign.js';
+import { modelLetterCause } from './model-letter.js';
 import { numberingCause } from './numbering.js';
 import { fewerRoundsCause, noProofCause } from './other-size.js';
 import { forgottenReceiverCause, withReceiverAsWitness } from './receivers.js';
@@ -45,18 +44,17 @@ export async function causesOf(
   const causeOf = async (fault: ChainFault, isFirst: boolean): Promise<FaultCause | undefined> => {
     const draft = isFirst ? firstDraft : undefined;
     const ofText = draft && (await causeInWholeText(draft));
+    const ofLetter = () => draft && modelLetterCause(draft);
     if (fault.kind === 'unreadable')
       return (
         plainCause(slideNotationHint(codeIn(lines[(positionOf(fault)?.line ?? 0) - 1]))) ??
-        plainCause(statements && roundIndexHint(checked, lines)) ??
+        (statements && ofLetter()) ??
         plainCause(fault.sides && stillCrashedHint(fault.sides, first)) ??
         ofText
       );
     const deadEnd = plainCause(deadEndHint(fault, { model: model!, requirements, first, noProof }));
     if (isFirst && mayLackLink({ code: codeOf(fault) }))
-      return (
-        deadEnd ?? plainCause(roundIndexHint(checked, lines)) ?? breakOffCause(statements, lines)
-      );
+      return deadEnd ?? ofLetter() ?? breakOffCause(statements, lines);
     const numbering = draft && (await numberingCause(draft, renumbering));
     return (
       numbering ??
@@ -102,26 +100,6 @@ function whySolvable(model: Model): string | undefined {
     throw error;
   }
   return `no chain can prove the bound for ${describeModel(model)}, because an algorithm exists`;
-}
-
-/** r as the number of a process, or the length of some inputs. */
-const R_AS_COUNT = /(?:p_|\d\^)\{?r\b/;
-
-/** A definition with r as an index defines far less than its author may think. */
-function roundIndexHint(
-  { definitions }: RejectedChain,
-  lines: readonly string[],
-): string | undefined {
-  const found = definitions?.all.find(
-    (it) =>
-      indicesOf(it.name).some(({ text }) => text === 'r') &&
-      R_AS_COUNT.test(codeIn(lines[it.line - 1])),
-  );
-  return (
-    found &&
-    `r is the number of rounds, so line ${found.line} defines ${formatName(found.name)} only ` +
-      `for r=${definitions!.model.rounds}; for a variable, use another letter`
-  );
 }
 
 function linkCause(fault: ChainFault, checked: RejectedChain): FaultCause | undefined {

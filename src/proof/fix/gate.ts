@@ -13,7 +13,8 @@ import { suppliedModel } from '../requirements/requirements.js';
 import { readStatements } from '../statements/read-statements.js';
 import { FixBudget } from './budget.js';
 import { codeIn } from './draft.js';
-import { type DraftTerm, type DraftTerms, draftTerms } from './draft-terms.js';
+import { type DraftSpan, type DraftTerm, type DraftTerms, draftTerms } from './draft-terms.js';
+import { mistakenLetter, usesOf } from './model-letters.js';
 import { countsFromOne, mentionsOfP0 } from './numbering.js';
 import { losesAnything, type Tally, tallyOf } from './tally.js';
 
@@ -29,6 +30,8 @@ export type Objection =
   | { readonly kind: 'loses-comment' | 'skipped' | 'vacuous' }
   /** The author counts from p1, and the edit names p0. */
   | { readonly kind: 'names-p0' }
+  /** The author takes n, f or r for a variable, and the edit shifts it to fit its fixed value. */
+  | { readonly kind: 'bends-index' }
   /** In this model, the edited text fails, says less, or says more that is false. */
   | { readonly kind: 'harms'; readonly model: Model };
 
@@ -49,6 +52,7 @@ export class EditGate {
   readonly #larger: Baseline | undefined;
   readonly #asked = once(() => this.#askedSizes());
   readonly #draft = once(() => draftTerms(this.chain.lines, this.chain.source));
+  readonly #mistakenLetter = once(() => mistakenLetter(this.#draft(), this.chain.model));
   readonly #countsFromOne = once(() => countsFromOne({ ...this.chain, ...this.#draft() }));
   /** The other sizes share a budget, because a range may have a thousand of them. */
   readonly #budget = new FixBudget();
@@ -84,7 +88,7 @@ export class EditGate {
     const editedDraft = draftTerms(edited, source);
     const objection =
       objectionToText(lines, edits, input.reading) ??
-      (await this.#objectionToNotation(editedDraft));
+      (await this.#objectionToNotation(edits, editedDraft));
     if (objection) return objection;
 
     const tally = await tallyOf(text, source.options, new FixBudget(), SHARES.whole);
@@ -99,9 +103,26 @@ export class EditGate {
   }
 
   /** An edit must not rely on a meaning of the notation that its author evidently does not use. */
-  async #objectionToNotation(edited: DraftTerms): Promise<Objection | undefined> {
+  async #objectionToNotation(
+    edits: readonly FixEdit[],
+    edited: DraftTerms,
+  ): Promise<Objection | undefined> {
+    if (this.#bendsIndex(edits, edited)) return { kind: 'bends-index' };
+
     const addsP0 = mentionsOfP0(edited) > mentionsOfP0(this.#draft());
     return addsP0 && (await this.#countsFromOne()) ? { kind: 'names-p0' } : undefined;
+  }
+
+  /** Whether an edit changes an index with a mistaken letter, and does not rename it throughout. */
+  #bendsIndex(edits: readonly FixEdit[], edited: DraftTerms): boolean {
+    const mistaken = this.#mistakenLetter();
+    if (mistaken === undefined) return false;
+
+    const isEdited = ({ line, from, to }: DraftSpan): boolean =>
+      edits.some(
+        (edit) => edit.line === line && edit.column <= to && from < edit.column - 1 + edit.length,
+      );
+    return usesOf(mistaken, this.#draft()).some(isEdited) && usesOf(mistaken, edited).length > 0;
   }
 
   /** Whether an edit adds `X ~ X`, or empties a statement. A complete proof is no excuse. */

@@ -172,5 +172,7 @@ test.each([
   const definitions = ['C_m := 1^m 0^{n-m}', `A_{k,${index}}^m := C_m p_k@1:p_1..p_${index}`];
   const { at, fix } = await errorIn(chain('n=4 f=1 first=1', ...definitions, ...lines));
   expect(at.line).toBe(5);
-  expect(fix ? written({ fix }).join() : '').not.toContain(':=');
+  // The only edit to the definition that is allowed renames its index.
+  const changed = (fix ? written({ fix }) : []).filter((line) => line.includes(':='));
+  expect(changed).toEqual(index === 'r' ? ['A_{k,j}^m := C_m p_k@1:p_1..p_j'] : []);
 });
