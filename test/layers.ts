@@ -33,6 +33,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'read',
     'write requirements',
     'faults',
+    'verdict',
     'statements',
     'check lemmas',
     'fix',

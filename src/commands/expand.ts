@@ -1,5 +1,6 @@
+import { lastingReason } from '../proof/verdict/explain-shortfall.js';
 import type { Answer } from '../report/answer.js';
-import { statusNote } from '../report/chain/status.js';
+import { proofStatus } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { length } from '../similarity/chain/derivation.js';
 import { isIncomplete } from '../support/input/code-kinds.js';
@@ -89,13 +90,14 @@ async function expandFile(
   const { file, options } = found;
   const expanded = await describedChain(context, found, options);
   if ('chain' in expanded) {
-    const { chain, status, first } = expanded;
+    const { chain, first } = expanded;
+    const { name: status, note } = proofStatus(expanded);
     const document = chainText(chain, { ...options, format, first });
     return {
       outcome: 'holds',
       document,
       facts: () => ({ ...document.facts?.(), status }),
-      stderr: () => (status === 'sketch' ? filledNote(expanded) : statusNote(status)),
+      stderr: () => (status === 'sketch' ? filledNote(expanded) : note),
     };
   }
   const { diagnostic } = expanded;
@@ -108,11 +110,13 @@ async function expandFile(
 }
 
 /** The output has no gaps any more, so the note says how much of it is the author's own work. */
-function filledNote({ chain, steps, gaps = [] }: DescribedChain): string {
+function filledNote({ chain, verdict, steps, gaps = [] }: DescribedChain): string {
   const written = steps.length - 1 - gaps.length;
   const total = length(chain.derivation);
+  const reason = lastingReason(verdict.shortfalls);
   return (
     `note: the input is only a sketch, so sameview filled ${groupedCount(gaps.length, 'gap')}; ` +
-    `its author wrote ${grouped(written)} of the ${groupedCount(total, 'link')}\n`
+    `its author wrote ${grouped(written)} of the ${groupedCount(total, 'link')}\n` +
+    (reason ? `note: the result is still unfinished, because the file ${reason}\n` : '')
   );
 }

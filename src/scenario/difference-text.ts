@@ -47,6 +47,8 @@ function textOf(difference: ResultDifference, tense: Tense): string {
 
 function factText(difference: ValueDifference, tense: Tense): string {
   const { path, found, expected } = difference;
+  if (path.join() === 'verdict' && found === 'accepted' && expected === 'sketch')
+    return 'the chain has no gap, so it is not a sketch';
   if (path.join() === 'claim' && expected === 'bound') return 'the lower bound is not proven';
   if (path.join() === 'claim' && found === 'bound')
     return `the lower bound is proven, which ${tense === 'was' ? 'is new' : 'was not expected'}`;

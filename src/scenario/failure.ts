@@ -6,6 +6,7 @@ import { list } from '../support/text/list.js';
 import { commandsOf } from './command-line.js';
 import { differenceLines, isNewError } from './difference-text.js';
 import type { ResultDifference } from './differences.js';
+import { isOnlyUnfinished } from './expectation.js';
 import type { FoundScenario } from './found.js';
 import type { CommandReport } from './pipeline.js';
 import { commentsExpecting } from './proof-scenario.js';
@@ -18,7 +19,7 @@ export interface ScenarioFailure {
   readonly cause: FailureCause | undefined;
   /** The first few differences, in words. */
   readonly differences: readonly string[];
-  /** How a proof could expect its new result, because `--update` never rewrites a proof. */
+  /** How the scenario could expect its new result. `--update` never rewrites a proof. */
   readonly advice: readonly string[];
 }
 
@@ -48,7 +49,9 @@ export function failureOf(replayed: ReplayedScenario): ScenarioFailure | undefin
   return {
     cause,
     differences: firstLines(differenceLines(differences)),
-    advice: adviceForProof(found.scenario, outcome),
+    advice: found.scenario.expectedOnLine
+      ? adviceForProof(found.scenario, outcome)
+      : adviceForDraft(found.scenario, outcome),
   };
 }
 
@@ -124,6 +127,15 @@ function withoutRepeatedCause(
   return others.length > 0 ? others : differences;
 }
 
+const DRAFT_HINT =
+  'hint: a proof that proves too little is "unfinished"; if it is meant to be a draft, record ' +
+  'that with --update';
+
+function adviceForDraft({ expect }: Scenario, { result }: ScenarioOutcome): readonly string[] {
+  const expectsDraft = [expect.result, expect.json].some(isOnlyUnfinished);
+  return isOnlyUnfinished(result?.reports.at(-1)?.facts) && !expectsDraft ? [DRAFT_HINT] : [];
+}
+
 const PART_HINT = 'if this is only a part of a proof, add the line: # options: --claim similar';
 
 function adviceForProof(
@@ -135,6 +147,12 @@ function adviceForProof(
   const hasChangedFact = differences.some(({ kind }) => kind === 'fact');
   if (!expectedOnLine || !report || !hasChangedFact) {
     return [];
+  }
+
+  // The options that a sketch implies accept any valid chain, so this verdict says too little.
+  if (expect.result?.['verdict'] === 'sketch' && report.facts?.['verdict'] === 'accepted') {
+    const choice = '"# expect: accepted", or for a draft with "# expect: unfinished"';
+    return [`if this is intended, replace line ${expectedOnLine} with ${choice}`];
   }
 
   const comments = commentsExpecting(report, scenario).map((comment) => `"${comment}"`);

@@ -32,8 +32,6 @@ export interface CommandReport {
   readonly otherFacts?: Facts;
   readonly warnings?: readonly Warning[] | undefined;
   readonly exit?: number;
-  /** Whether the command fails only because a valid proof proves too little. */
-  readonly isDraft?: boolean;
   /** If there are several verdicts, the file or the size that each is about. */
   readonly subjects?: readonly string[] | undefined;
   /** The number of the first process in each input, in the order of the facts about them. */

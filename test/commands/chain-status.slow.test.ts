@@ -75,7 +75,8 @@ describe.each(FILES)('a chain with the status %s, %j', (status, body) => {
     expect(statusIn(subject ? JSON.stringify(JSON.parse(subject).verdict) : stderr)).toBe(status);
     const { signal } = new AbortController();
     const edited = await checkSource({ file: 'a.chain', line: 'check a.chain', text }, signal);
-    expect(statusIn(edited.verdict)).toBe(status);
+    expect(statusIn(edited.verdict)).toBe(status === 'sketch' ? 'unfinished' : status);
+    expect(/replace each gap/.test(edited.words ?? '')).toBe(status === 'sketch');
     const found = await diagnose(text, 'chain', signal);
     expect(statusIn(JSON.stringify(found))).toBe(status);
   });

@@ -139,7 +139,7 @@ test('check reports on each of several files, and exits with 1 if any is rejecte
   expect(exit).toBe(1);
   expect(stdout).toContain('tests="2" failures="1"');
   const data = JSON.parse((await sameview(['check', good!, bad!, '--reporter', 'json'])).stdout);
-  expect(data.files).toMatchObject([{ verdict: 'accepted' }, { verdict: 'rejected' }]);
+  expect(data.files).toMatchObject([{ verdict: 'unfinished' }, { verdict: 'rejected' }]);
 });
 
 describe('check --all', () => {

@@ -96,7 +96,7 @@ test('a range names the size for which a file cannot be read', async () => {
 
 test('an argument may have a model line and statements on several lines', async () => {
   const { exit, stdout } = await run(['check', 'n=3 f=1\nA := 000\nA ~ A p0@1-p1'], '');
-  expect([exit, stdout]).toEqual([0, expect.stringContaining('accepted: 1 link')]);
+  expect([exit, stdout]).toEqual([1, expect.stringContaining('unfinished: 1 link')]);
 });
 
 test.each(['F=1 N=3', 'F = 1, n = 3', 'Rounds=1 n=3 f=1', 'F = 000'])(

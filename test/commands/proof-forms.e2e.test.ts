@@ -32,9 +32,9 @@ async function outcome(command: string, words: readonly string[], world?: World)
   const { verdict, executions } = JSON.parse(page ?? '{}');
   const text = stderr + (page ? JSON.stringify([verdict, executions]) : stdout);
   const signs = {
-    rejected: /rejected|is invalid|link\.[a-z-]+:|claim\.start/,
+    rejected: /rejected|is invalid|link\.[a-z-]+:/,
     sketch: /sketch/,
-    unfinished: /unfinished|"isProof":false|not prove the|not the lower/,
+    unfinished: /unfinished|not prove the|not the lower|claim\.start/,
   };
   const [status = 'proof'] = Object.entries(signs).find(([, sign]) => sign.test(text)) ?? [];
   return { exit, status, text };
@@ -95,13 +95,13 @@ describe.each(Object.keys(COMMANDS))('%s', (command) => {
     }
   });
 
-  test('rejects a chain that needs the vote of a Byzantine process', async () => {
+  test('finds no proof in a chain that needs the vote of a Byzantine process', async () => {
     const stdin =
       'sameview/chain 3\nn=4 f=1 validity=commit\n0111 p0@1 ~ 1111 p0@1 ~ 1111 p0@1:p1 ~ 1111';
     expect((await outcome(command, ['-'], { stdin })).status).toBe('proof');
     const asked = '- --failures byzantine --validity commit'.split(' ');
     const { text, ...found } = await outcome(command, asked, { stdin });
-    expect(found).toEqual({ status: 'rejected', exit: Reflect.get(COMMANDS, command) });
+    expect(found).toEqual({ status: 'unfinished', exit: Reflect.get(COMMANDS, command) });
     expect(text).not.toMatch(/no\s+algorithm/i);
   });
 });

@@ -33,7 +33,8 @@ slowTest.each([
 ] as const)('with %s, a sketch expands to a proof of %i links', async (model, links, text) => {
   expect(await report(model, text)).toMatchObject({
     exit: 1,
-    verdict: 'sketch',
+    verdict: 'unfinished',
+    shortfalls: ['gap'],
     claim: 'similar',
     links,
   });
@@ -134,8 +135,9 @@ test.each([
   ['-n 30 -f 28', 'α^0 ≈ α^n ~ α^0', 1, 'link.no-witness', 11, /no witness/],
   ['-n 3 -f 1', 'α^i ≈ α_n^i', 2, 'format.syntax', 1, /no instance/],
   ['-n 3 -f 1', 'α^0 ~ … = α^0', 2, 'format.syntax', 5, /ellipsis/],
-  ['-n 30 -f 28', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /takes .* links/],
-  ['-n 30 -f 29', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /cannot decide/],
+  ['-n 30 -f 28', 'α^0 ≈ α^n', 1, 'chain.too-large', 5, /takes .* links/],
+  ['-n 30 -f 28 --allow-gaps', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /takes .* links/],
+  ['-n 30 -f 29 --allow-gaps', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /cannot decide/],
 ])('with %s, %s exits with %i and %s', async (options, text, exit, code, column, words) => {
   expect(await report(options, text)).toMatchObject({
     exit,
@@ -198,15 +200,19 @@ const READINGS = [
 slowTest.each(READINGS)(
   'with %s, draw, explore and expand read %j as check does',
   async (options, text) => {
-    const { diagnostics, verdict, model, start, end, links } = await report(options, text);
+    const checked = await report(options, text);
+    const { diagnostics, verdict, model, start, end, links } = checked;
     expect(diagnostics).toEqual([]);
     expect(await run(`draw - ${options}`, text)).toMatchObject({ exit: 0 });
     const page = (await run(`explore - ${options} -o -`, text)).stdout;
     const subject = JSON.parse(/id="subject">(.*?)<\/script>/.exec(page)![1]!);
     expect([subject.verdict.kind, embeddedChain(subject).last]).toEqual([verdict, BigInt(links)]);
     const expanded = (await run(`expand - ${options}`, text)).stdout;
+    const shortfalls = checked.shortfalls.filter((kind: string) => kind !== 'gap');
     expect(await report(options, expanded)).toMatchObject({
-      verdict: 'accepted',
+      verdict: shortfalls.length > 0 ? 'unfinished' : 'accepted',
+      shortfalls,
+      diagnostics: [],
       model,
       start,
       end,

@@ -42,13 +42,19 @@ test('every version that has recordings is listed as a release', () => {
   expect(files.sort()).toEqual(RELEASES.map((it) => `${it}.ndjson`).sort());
 });
 
-/** In 1.4 and 1.5, every ellipsis was a gap. In 1.4, each false instance had a diagnostic. */
+/**
+ * In 1.4 and 1.5, every ellipsis was a gap. In 1.4, each false instance had a diagnostic. Up to
+ * 2.0.0, a sketch was `rejected` by `verify`, and a proof with a late deadline was `accepted`.
+ */
 const CHANGED = [
+  'verify sketch.chain false-steps.chain',
+  'check -n 4 -f 2 --deadline 1,2,3',
   'check ellipsis.chain',
   'check false-steps.chain --all',
   'check ellipsis.chain',
   'check false-steps.chain class/bob/proof.chain --all',
   'draw ellipsis.chain --levels',
+  'check -n 4 -f 2 --deadline 1,2,3',
 ];
 
 test('the scenarios of each release since 1.4.0 pass, or do so after one update', () => {

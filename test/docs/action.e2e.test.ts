@@ -86,8 +86,8 @@ test("the GitHub Action grades one student's algorithm, and links to no missing 
 
 test('the GitHub Action replays a folder strictly, and never the bundled scenarios', () => {
   const write = writerIn(folder);
-  write('checks/half.chain', 'n=3 f=1\nα^0 ~ α_1^0');
-  write('checks/scenario.json', '{ "run": "check half.chain", "expect": {} }');
+  // The last command ignores its input, which is only a warning.
+  write('checks/scenario.json', '{ "run": "generate -n 3 -f 1 | view 000", "expect": {} }');
   const replay = (SCENARIOS: string) =>
     spawnSync('bash', ['-e', '-c', script(0)], {
       cwd: folder,

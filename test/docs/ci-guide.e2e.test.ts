@@ -75,7 +75,7 @@ describe('the command for scenarios', () => {
     write('checks/scenario.json', { run: 'check half.chain', expect: { exit: 0 } });
     expect(run(recipe)).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining('claim.unproven'),
+      stdout: expect.stringContaining('claim.unproven'),
     });
   });
 });

@@ -14,7 +14,7 @@ export type Slips = ByCode<
   readonly [title: string, at: string, slip: Slip, options?: readonly string[]]
 >;
 
-const EXITS = { invalid: 2, rejected: 1 } as const;
+const EXITS = { invalid: 2, rejected: 1, unfinished: 1 } as const;
 
 /** A test for each case: the page with this slip is refused for it. */
 export function slips(title: string, page: string, kind: keyof typeof EXITS, cases: Slips): void {

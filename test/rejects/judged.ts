@@ -5,7 +5,7 @@ import { type Found, found } from '../refusals.js';
 
 /** What `sameview check` says of a file, in the words of the manifest. */
 export type Judged =
-  | ({ readonly kind: 'rejected' | 'invalid'; readonly exit: number } & Found)
+  | ({ readonly kind: 'rejected' | 'unfinished' | 'invalid'; readonly exit: number } & Found)
   | { readonly kind: 'accepted'; readonly exit: number; readonly links: number };
 
 interface Output {

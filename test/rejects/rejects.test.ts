@@ -10,7 +10,12 @@ import type { Case } from './table.js';
 const judge = (it: Case) =>
   judged('-', it.kind === 'accepted' ? ['--claim', 'similar'] : it.options, it.bytes);
 
-const EXITS = { accepted: EXIT.holds, rejected: EXIT.fails, invalid: EXIT.invalid };
+const EXITS = {
+  accepted: EXIT.holds,
+  unfinished: EXIT.fails,
+  rejected: EXIT.fails,
+  invalid: EXIT.invalid,
+};
 
 const refused = CASES.filter((it) => it.kind !== 'accepted').map((it) => ({
   ...it,
@@ -27,9 +32,12 @@ test.each(refused.map((it) => [it.kind, it.code, it.at, it.title, it] as const))
 const demanding = refused.filter((it) => it.options.length > 0);
 
 test.each(demanding.map((it) => [it.options.join(' '), it.title, it.bytes] as const))(
-  'a chain that is rejected with the option %s is accepted without it: %s',
+  'a chain that fails with the option %s is valid without it: %s',
   async (_options, _title, bytes) => {
-    expect(await judged('-', [], bytes)).toMatchObject({ kind: 'accepted' });
+    expect(await judged('-', ['--claim', 'similar'], bytes)).toMatchObject({
+      kind: 'accepted',
+      exit: 0,
+    });
   },
 );
 

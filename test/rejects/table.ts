@@ -2,8 +2,9 @@ import type { Code } from '../../src/support/input/codes.js';
 
 /**
  * A file, and what `sameview check` must say of it. `rejected` (exit 1): it is a chain, or the
- * beginning of one, and does not prove what it should; `invalid` (exit 2): it is no chain, so
- * nothing was judged; `accepted` (exit 0): it is one, so many links long, however odd it looks.
+ * beginning of one, and is false or answers another question; `unfinished` (exit 1): it only has
+ * other ends than it should; `invalid` (exit 2): it is no chain, so nothing was judged; `accepted`
+ * (exit 0): it is one, so many links long, however odd it looks.
  */
 export type Case = Refused | Accepted;
 
@@ -14,7 +15,7 @@ interface File {
 }
 
 interface Refused extends File {
-  readonly kind: 'rejected' | 'invalid';
+  readonly kind: 'rejected' | 'unfinished' | 'invalid';
   readonly code: Code;
   /** `line:column`, and for JSON also `#pointer` (`#` alone: the whole value). */
   readonly at: string;
@@ -50,6 +51,10 @@ export function rejected(
   ...options: readonly string[]
 ): Text<Refused> {
   return (...text) => ({ kind: 'rejected', code, at, title, options, bytes: bytesOf(text) });
+}
+
+export function unfinished(...row: Parameters<typeof rejected>): Text<Refused> {
+  return (...text) => ({ ...rejected(...row)(...text), kind: 'unfinished' });
 }
 
 export function accepted(links: number, title: string): Text<Accepted> {

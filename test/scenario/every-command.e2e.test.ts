@@ -77,7 +77,7 @@ const ROWS: readonly (readonly [line: string, change?: Change | 'forbidden'])[] 
     'check HERE/sketch.chain a.chain --allow-gaps',
     ['sketch.chain', '^n', '^2', '"end" is "110", expected "111"'],
   ],
-  ['verify a.chain class -f 1', ['a.chain', ...CUT, '"rejected", expected "accepted"']],
+  ['verify a.chain class -f 1', ['a.chain', ...CUT, '"unfinished", expected "accepted"']],
   ['generate -n 3 -f 1 -o a.chain', [MANIFEST, '-n 3', '-n 4', '"links" is 28, expected 15']],
   ['expand sketch.chain', ['sketch.chain', '^n', '^1', '"end" is "100", expected "111"']],
   ['merge result.json', ['result.json', '"111"', '"110"', '"invalid", expected "accepted"']],

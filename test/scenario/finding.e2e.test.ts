@@ -92,7 +92,7 @@ test.each([
   ['check', false],
   ['view 000', true],
 ])('a pipeline that ends in "%s" gets a warning: %s', async (command, isNoted) => {
-  write('mine.chain', 'n=3 f=1\n000 ~ 000 p0@1-p2\n');
+  write('mine.chain', (await sameview('generate -n 3 -f 1')).stdout);
   write('scenario.json', { run: `generate -n 3 -f 1 | ${command}`, expect: {} });
   const { exit, stderr } = await sameview(['scenarios', folder, '--no-forbid-unchecked']);
   expect([exit, stderr.includes('does not read the output')]).toEqual([Number(isNoted), isNoted]);

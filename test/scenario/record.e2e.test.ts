@@ -164,7 +164,7 @@ test('a scenario without facts rejects a sketch, and --update adds its facts', a
   edit('proof.chain', () => 'n=3 f=1\nα^0 ≈ α^n');
   expect(await run('scenarios checks')).toMatchObject({
     exit: 1,
-    text: expect.stringContaining('only a sketch'),
+    text: expect.stringMatching(/claim\.unproven: .*had to fill 1 gap.*exit 1, expected 0/s),
   });
   await run('generate -n 3 -f 1 -o proof.chain');
   expect((await run('scenarios checks --update')).text).toContain('added the facts');

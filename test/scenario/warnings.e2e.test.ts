@@ -85,23 +85,31 @@ test.each([
 });
 
 test.each([
-  ['check ../half.chain', {}, ['claim.unproven']],
-  ['check ../half.chain', { result: { verdict: 'accepted' } }, ['claim.unproven']],
-  ['check ../half.chain', { result: { claim: 'similar' } }, []],
-  ['check ../half.chain', { result: { warnings: ['claim.unproven'] } }, []],
-  ['check ../half.chain --json', { json: { warnings: [{ code: 'claim.unproven' }] } }, []],
-  [
-    'check ../half.chain -n 3..4 --json',
-    { json: { files: [{ claim: 'similar' }, {}] } },
-    ['claim.unproven'],
-  ],
-  ['generate -n 3 -f 1 | draw -n 3 -f 1', {}, ['scenario.pipeline']],
-])('"%s" with the expectation %j passes with the warnings %j', async (run, expected, codes) => {
+  ['check ../half.chain', {}, 1],
+  ['check ../half.chain', { result: { verdict: 'accepted' } }, 1],
+  ['check ../half.chain', { result: { claim: 'similar' } }, 1],
+  ['check ../half.chain', { result: { warnings: ['claim.unproven'] } }, 1],
+  ['check ../half.chain --json', { json: { warnings: [{ code: 'claim.unproven' }] } }, 1],
+  ['check ../half.chain -n 3..4 --json', { json: { files: [{ claim: 'similar' }, {}] } }, 1],
+  ['check ../half.chain', { exit: 1 }, 0],
+  ['check ../half.chain', { result: { verdict: 'unfinished' } }, 0],
+  ['check ../half.chain --json', { json: { verdict: 'unfinished' } }, 0],
+])('"%s" with the expectation %j gives exit %i, strict or not', async (run, expected, status) => {
   scenario('one', run, expected);
   const { exit, stdout } = await replay('one', '--json', '--no-strict');
-  const { warnings = [] } = JSON.parse(stdout);
-  expect([exit, warnings.map((it: Warning) => it.code)]).toEqual([0, codes]);
-  expect((await replay('one')).exit).toBe(codes.length);
+  expect([exit, JSON.parse(stdout).warnings ?? []]).toEqual([status, []]);
+  expect((await replay('one')).exit).toBe(status);
+});
+
+test.each([
+  ['generate -n 3 -f 1 | draw -n 3 -f 1', {}],
+  ['generate -n 3 -f 1 | check ../half.chain', { result: { verdict: 'unfinished' } }],
+])('"%s" with the expectation %j passes with a warning', async (run, expected) => {
+  scenario('one', run, expected);
+  const { exit, stdout } = await replay('one', '--json', '--no-strict');
+  const codes = JSON.parse(stdout).warnings.map(({ code }: Warning) => code);
+  expect([exit, codes]).toEqual([0, ['scenario.pipeline']]);
+  expect((await replay('one')).exit).toBe(1);
 });
 
 test.each(['', '-n 3..4', '../../whole.chain'])(
@@ -133,9 +141,10 @@ test('a warning about a skipped file cancels a strict update too', async () => {
   expect(readFileSync(manifest, 'utf8')).toBe(before);
 });
 
-test('a fresh recording expects the warning about its own late deadline', async () => {
-  await sameview(`new scenario ${folder}/late -- check -n 4 -f 2 --deadline 1,2,3`);
-  expect((await replay('late')).exit).toBe(0);
+test.each(['', '-r 2'])('a fresh recording with "%s" expects its late deadline', async (rounds) => {
+  const name = `late${rounds.length}`;
+  await sameview(`new scenario ${folder}/${name} -- check -n 4 -f 2 --deadline 1,2,3 ${rounds}`);
+  expect((await replay(name)).exit).toBe(0);
 });
 
 test('a required start asks for less only if no proof can start there', async () => {

@@ -20,32 +20,28 @@ function codesOf(
 }
 
 const warning = (code: Warning['code']) => ({ source: 'a', code, at: undefined, message: '' });
-const UNPROVEN = { exit: 0, facts: UNFINISHED, warnings: [warning('claim.unproven')] };
+const LATE = { exit: 0, facts: PROOF, warnings: [warning('claim.late-deadline')] };
 const CHANGED = [{ kind: 'other', message: '' }] as const;
 
 test.each([
   [{}, true],
-  [{ result: { verdicts: [{}, UNFINISHED, {}] } }, true],
-  [{ result: { verdicts: [{}, UNFINISHED, SKETCH] } }, false],
-  [{ json: { files: [{}, UNFINISHED, SKETCH] } }, false],
-  [{ result: { warnings: ['claim.unproven'] } }, false],
-  [{ json: { warnings: [{ code: 'claim.unproven' }] } }, false],
-])('with the expectation %j, unfinished proofs get a warning: %s', (expected, warns) => {
-  const result = resultOf({ ...UNPROVEN, facts: { verdicts: [PROOF, UNFINISHED, SKETCH] } });
-  expect(codesOf('check a b c', expected, { result })).toEqual(warns ? ['claim.unproven'] : []);
+  [{ result: PROOF }, true],
+  [{ result: { warnings: ['claim.skipped'] } }, true],
+  [{ result: { warnings: ['claim.late-deadline'] } }, false],
+  [{ json: { warnings: [{ code: 'claim.late-deadline' }] } }, false],
+])('with the expectation %j, a warning of the command is passed on: %s', (expected, warns) => {
+  const codes = codesOf('check a -r 2', expected, { result: resultOf(LATE) });
+  expect(codes).toEqual(warns ? ['claim.late-deadline'] : []);
 });
 
-test('expecting an unfinished proof accepts no other warning, and none of another command', () => {
-  const late = { ...UNPROVEN, warnings: [warning('claim.late-deadline')] };
-  const result = resultOf(UNPROVEN, late);
-  expect(codesOf('check a | check -', { result: UNFINISHED }, { result })).toEqual([
-    'claim.unproven',
-    'claim.late-deadline',
-  ]);
+test('an expectation accepts no warning of an earlier command', () => {
+  const expected = { result: { warnings: ['claim.late-deadline'] } };
+  const codes = codesOf('check a | check -', expected, { result: resultOf(LATE, LATE) });
+  expect(codes).toEqual(['claim.late-deadline']);
 });
 
 test('a scenario that fails gets no warning', () => {
-  expect(codesOf('check a', {}, { result: resultOf(UNPROVEN), differences: CHANGED })).toEqual([]);
+  expect(codesOf('check a', {}, { result: resultOf(LATE), differences: CHANGED })).toEqual([]);
   expect(codesOf('check a', {}, {})).toEqual([]);
 });
 
@@ -91,13 +87,15 @@ test('the field that a hint suggests accepts its warning', () => {
 });
 
 test.each([
-  ['check a', {}, true],
-  ['check a', { result: { model: { rounds: 1 } } }, false],
-  ['check a', { json: { files: [{ model: { rounds: 1 } }] } }, false],
-  ['generate -n 4 -f 2 -r 1 | check -', {}, false],
-])('"%s" with the expectation %j warns about too few rounds: %s', (run, expected, warns) => {
-  const result = resultOf({ exit: 0, facts: PROOF, warnings: [warning('claim.few-rounds')] });
-  expect(codesOf(run, expected, { result })).toEqual(warns ? ['claim.few-rounds'] : []);
+  [2, []],
+  [3, ['scenario.lost-proof']],
+])('an update of a proof for f=2 to an unfinished one for f=%i gives %j', (f, codes) => {
+  const before = { result: { ...PROOF, model: { f: 2, rounds: 1 } } };
+  const facts = { ...PROOF, verdict: 'unfinished', model: { f, rounds: 1 } };
+  const outcome = { result: resultOf({ exit: 1, facts }), differences: CHANGED };
+  expect(codesOf('check a', before, { ...outcome, update: { exit: 1, result: facts } })).toEqual(
+    codes,
+  );
 });
 
 test.each([

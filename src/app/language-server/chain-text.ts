@@ -14,6 +14,7 @@ import { exampleAt } from '../../proof/statements/file-instances.js';
 import { stepsOf } from '../../proof/statements/instances.js';
 import { readStatements } from '../../proof/statements/read-statements.js';
 import { type StatementValues, valuesOf } from '../../proof/statements/values.js';
+import { DEFAULT_GOAL } from '../../proof/verdict/goal.js';
 import type { WrittenGap } from '../../similarity/connect/written-gap.js';
 import type { Input } from '../../support/input/input.js';
 import { typedSpan } from '../../support/input/lines.js';
@@ -26,6 +27,7 @@ import { runTimeSliced } from './time-slicing.js';
 export async function checkInput(input: Input, signal: AbortSignal): Promise<CheckedChain> {
   return checkChain(input, {
     gaps: 'decide',
+    goal: DEFAULT_GOAL,
     all: true,
     perform: (_, work) => runTimeSliced(work, signal),
   });

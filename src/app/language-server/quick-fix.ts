@@ -9,7 +9,7 @@ import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { type Advice, chooseAdvice } from '../../proof/advice/choose-advice.js';
 import { diagnosisOf } from '../../proof/advice/diagnosis.js';
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
-import { MAX_DRAFT_LINES } from '../../proof/fix/draft.js';
+import { MAX_DRAFT_LINES } from '../../proof/check/draft-lines.js';
 import type { NextStep } from '../../proof/next/next-step.js';
 import type { Diagnostic, Fix, FixEdit } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';

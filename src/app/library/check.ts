@@ -4,7 +4,7 @@ import type { GivenProof } from './given-proof.js';
 import type { ModelSettings, SharedSettings } from './settings.js';
 
 export interface CheckSettings extends ModelSettings {
-  /** With `bound`, anything but a finished proof of the lower bound is rejected. */
+  /** With `bound`, only a finished proof of the lower bound passes. */
   readonly claim?: 'bound' | 'similar' | undefined;
   /** The execution at which the chain must start. */
   readonly from?: string | Execution | undefined;
@@ -12,7 +12,7 @@ export interface CheckSettings extends ModelSettings {
   readonly to?: string | Execution | undefined;
   readonly requireWitnesses?: boolean | undefined;
   readonly minLinks?: number | undefined;
-  /** Accepts a sketch even if there are requirements. */
+  /** Accepts a sketch, in which ≈ leaves out links. */
   readonly allowGaps?: boolean | undefined;
   /** Reports every error, and not only the first. */
   readonly all?: boolean | undefined;

@@ -70,8 +70,13 @@ export function proofInput(
       options: { ...model, ...options, strategy: construction['strategy'] },
     };
   const links = length(proof.derivation);
-  if (links <= MAX_WRITTEN_LINKS)
-    return { operands: ['-'], text: bytesOfChain(proof, Number(options['first'] ?? 0)), options };
+  if (links <= MAX_WRITTEN_LINKS) {
+    // The program that built a chain has chosen its rounds, unless it asks about another f.
+    const keepsRounds = name === 'check' && !('f' in options);
+    const text = bytesOfChain(proof, Number(options['first'] ?? 0));
+    const rounds = keepsRounds && { rounds: proof.model.rounds };
+    return { operands: ['-'], text, options: { ...rounds, ...options } };
+  }
   const message = `the chain has ${abbreviated(links)} links, which are too many to write out`;
   const hint = 'pass a chain from generate(), without requirements or another model';
   throw new CommandError(diagnosticOf('chain.too-large', undefined, message, hint));

@@ -33,6 +33,7 @@ export function memoryContext(
     assertApplicable: (subject) => optionRules.assertApplicable(subject),
     stdin: () => performOnStream(context, text),
     stdinIsTerminal: false,
+    stdinIsArgument: true,
     reading(source) {
       const reading = new Reading(isStrict);
       reading.expectsHeader = !isBare;

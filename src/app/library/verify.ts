@@ -14,7 +14,7 @@ export interface VerifySettings
 
 /**
  * Decides whether a proof is a finished proof of the whole bound, as `sameview verify` does. It
- * takes the same proofs as `check`, but rejects a sketch, an unfinished chain and a proof with too
+ * takes the same proofs as `check`, but fails a sketch, an unfinished chain and a proof with too
  * few rounds. Unless `verified` is true, `diagnostics` says why. No option can weaken that rule.
  */
 export async function verify(

@@ -2,7 +2,6 @@ import type { Progress } from '../../commands/framework/host/context.js';
 import { EXIT } from '../../commands/framework/host/host.js';
 import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
-import { missingFrom } from '../../explorer/editing/status.js';
 import { packText } from '../../explorer/editor/packed-text.js';
 import { hashesOf } from '../../explorer/html.js';
 import type { CheckReport } from '../../report/chain/check-report.js';
@@ -16,7 +15,7 @@ import { workerContext } from '../../topics/algorithms/isolation/browser/worker-
 import { serveQuestion } from '../../topics/algorithms/page/serve-question.js';
 import { type Captured, capture, type HostWithoutStreams } from '../program/capture.js';
 import type { CounterexampleData, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
-import { verdictOf } from './result/verdict.js';
+import { missingIn, verdictOf } from './result/verdict.js';
 
 /*
  * The script for every playground worker. It checks an algorithm, runs a pipeline, or answers an
@@ -72,7 +71,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       stderr,
       printed,
       verdict: verdictOf(result),
-      missing: missingFrom(result.data),
+      missing: missingIn(result),
       goals: input.commands.at(-1)?.[0] === 'check' ? goalsOf(result) : undefined,
       remarks: remarksOf(result),
       counterexample:

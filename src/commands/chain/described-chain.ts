@@ -2,17 +2,20 @@ import type { Model } from '../../kernel/model/model.js';
 import { firstErrorOf } from '../../proof/advice/diagnosis.js';
 import { checkChain } from '../../proof/check/check-chain.js';
 import type { ValidChain } from '../../proof/check/checked-chain.js';
+import { evidenceOf } from '../../proof/check/evidence.js';
 import { expansionOf, keepAll, MAX_WRITTEN } from '../../proof/check/expansion.js';
 import { type FalseStep, falseStepOf } from '../../proof/faults/false-step.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { expand } from '../../proof/lemmas/expand.js';
 import { tooLargeToExpand } from '../../proof/lemmas/expansion-limit.js';
 import { readProof } from '../../proof/lemmas/format/read.js';
-import { claimOf } from '../../proof/requirements/requirements.js';
+import { fileVerdict } from '../../proof/verdict/file-verdict.js';
+import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import { LimitReached } from '../../support/work.js';
+import { fileGoal } from '../check/goal.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
@@ -28,6 +31,7 @@ import { renumberingOf } from '../proof/renumbering.js';
 export interface DescribedChain {
   readonly chain: Chain;
   readonly status: ValidChain['status'];
+  readonly verdict: FinalVerdict;
   /** The executions that the file writes out, with their labels. */
   readonly steps: ValidChain['steps'];
   /** The number of the first process in the file. */
@@ -78,9 +82,9 @@ async function expandProof(
     const executions = [reached, next!] as const;
     return { diagnostic, falseStep: { model, first, executions, witness: fault.processes[0] } };
   }
-  const { verdict } = result;
-  const status = claimOf(model, verdict.start, verdict.end) === 'bound' ? 'proof' : 'unfinished';
-  return { chain: expand(read.proof, verdict), status, steps: [], first };
+  const status = result.verdict.claim === 'bound' ? 'proof' : 'unfinished';
+  const verdict = await fileVerdict(result.evidence, input.reading, fileGoal(options));
+  return { chain: expand(read.proof, result.verdict), status, verdict, steps: [], first };
 }
 
 async function expandSketch(
@@ -97,7 +101,10 @@ async function expandSketch(
     throw error instanceof LimitReached ? new CommandError(TOO_MANY, name) : error;
   });
   if (checked.status === 'undecided') return { diagnostic: checked.diagnostic };
-  if (checked.status !== 'rejected') return { ...checked, chain: expansionOf(checked) };
+  if (checked.status !== 'rejected') {
+    const verdict = await fileVerdict(await evidenceOf(checked), input.reading, fileGoal(options));
+    return { ...checked, verdict, chain: expansionOf(checked) };
+  }
   const diagnostic = await firstErrorOf(checked, renumberingOf(checked));
   if (isUnparsed(checked.faulty)) throw new CommandError(diagnostic, name);
   return { diagnostic, falseStep: falseStepOf(checked.faulty) };

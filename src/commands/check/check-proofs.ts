@@ -78,7 +78,7 @@ async function checkEach(
     }
     const { checkShard } = await import('./shard/check-shard.js');
     const answer = await checkShard(context, paths, request);
-    return [{ ...answer, reports: [answer.data] }];
+    return [{ ...answer, reports: [answer.data], judgements: [answer.judgement] }];
   }
   if (range?.omission) {
     await context.note(`note: ${range.omission}\n`);
@@ -103,7 +103,12 @@ export async function checkProof(
     return checkSizes(context, proof, request, request.range);
   }
   const answer = await checkOneSize(context, proof, request.settings);
-  return { ...answer, reports: [answer.data], adviceBySize: answer.advice ? [answer.advice] : [] };
+  return {
+    ...answer,
+    reports: [answer.data],
+    judgements: [answer.judgement],
+    adviceBySize: answer.advice ? [answer.advice] : [],
+  };
 }
 
 function combinedAnswer(
@@ -113,10 +118,17 @@ function combinedAnswer(
   { range }: CheckRequest,
 ): CheckedProofs {
   const reports = answers.flatMap((answer) => answer.reports);
+  const judgements = answers.flatMap((answer) => answer.judgements);
   const isGenerated = reports.some(({ file }) => file === GENERATED);
 
   const combined: Answer = namesFiles ? listedAnswers(answers) : combineAnswers(answers);
   const answer = isGenerated ? withUnreadInputNote(combined, context) : combined;
   const verified = reports.every((report) => report.verified);
-  return { ...answer, data: { ...answer.data, verified }, reports, omission: range?.omission };
+  return {
+    ...answer,
+    data: { ...answer.data, verified },
+    reports,
+    judgements,
+    omission: range?.omission,
+  };
 }

@@ -2,6 +2,7 @@ import { forcedValue } from '../../kernel/chain/problem.js';
 import { type Model, modelFault } from '../../kernel/model/model.js';
 import type { RejectedChain } from '../../proof/check/checked-chain.js';
 import type { ChainFault } from '../../proof/faults/faults.js';
+import type { ChainRequirements } from '../../proof/requirements/requirements.js';
 import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 
@@ -16,11 +17,10 @@ const ALLOWS_END =
  * @param isBrief whether to mention it only for a chain that is then a proof
  */
 export function validityHint(
-  { model, faulty, gaps }: RejectedChain,
+  { model, faulty, gaps, requirements }: RejectedChain,
   { isBrief }: { readonly isBrief: boolean },
 ): string | undefined {
-  const [fault] = faulty.faults;
-  if (fault.kind !== 'rejected' || model === undefined || model.problem || whyNoProof(model)) {
+  if (model === undefined || model.problem || whyNoProof(model)) {
     return undefined;
   }
 
@@ -29,7 +29,7 @@ export function validityHint(
     return undefined;
   }
 
-  const end = endUnder(standard, fault);
+  const end = endUnder(standard, faulty.faults[0], requirements);
   if (end === 'last' && gaps.length === 0) {
     return PROVES_STANDARD_BOUND;
   }
@@ -39,16 +39,20 @@ export function validityHint(
 /** Which end of the chain a fault rejects, if that end is valid in another model. */
 function endUnder(
   model: Model,
-  { rejected, backwards }: Extract<ChainFault, { readonly kind: 'rejected' }>,
+  chainFault: ChainFault,
+  { from, to }: ChainRequirements,
 ): 'first' | 'last' | undefined {
-  if (backwards) {
-    const unmet = backwards.kind === 'demand' ? backwards.fault : undefined;
-    return unmet?.code === 'claim.end' && forcedValue(model, unmet.found) === 0
-      ? 'last'
-      : undefined;
+  if (chainFault.kind === 'demand') {
+    // Unless the user has chosen an end, only a chain from α^n has this fault for its own end.
+    const { fault } = chainFault;
+    const isBackwards = fault.code === 'claim.end' && !fault.explanation && !from && !to;
+    return isBackwards && forcedValue(model, fault.found) === 0 ? 'last' : undefined;
+  }
+  if (chainFault.kind === 'unreadable') {
+    return undefined;
   }
 
-  const { fault, execution } = rejected;
+  const { fault, execution } = chainFault.rejected;
   if (execution === undefined || !fault.code.startsWith('claim.')) {
     return undefined;
   }

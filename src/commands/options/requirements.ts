@@ -66,6 +66,7 @@ export function modelRequirements(
     ...(asksOnlyRounds && { asksOnlyRounds }),
     problem: requiredProblem(options),
     origins: originsOf(options),
+    allowsFewerRounds: true,
     ...(options.processes !== undefined && { replacesN: true }),
     ...(leavesRoundsOpen && { leavesRoundsOpen }),
     ...(options.question.isByzantine && { isByzantine: true }),

@@ -7,7 +7,8 @@ import { openInput } from '../../support/input/input.js';
 import { shellWord } from '../../support/text/shell.js';
 import type { Context } from '../framework/host/context.js';
 import { exists } from '../framework/host/files.js';
-import { type InputFile, openFile, readFrom } from '../framework/input/input.js';
+import { type InputFile, openFile, readFrom, STDIN } from '../framework/input/input.js';
+import { isFragment } from './fragment.js';
 
 /** What diagnostics call a chain on the command line. */
 const ARGUMENT = 'the chain';
@@ -26,7 +27,8 @@ export async function openFileOrChain(
 ): Promise<InputFile> {
   // Compiling the patterns of `isChain` takes longer than checking a small file, so it comes last.
   if (argument === '-' || (await exists(context.files, argument)) || !isClaim(argument)) {
-    return openFile(context, argument, readFrom(context, argument, reusesBuffer));
+    const file = await openFile(context, argument, readFrom(context, argument, reusesBuffer));
+    return context.stdinIsArgument ? { ...file, isFragment: isFragment(file.input) } : file;
   }
 
   const name = operands.filter(isChain).length > 1 ? argument : ARGUMENT;
@@ -35,7 +37,14 @@ export async function openFileOrChain(
   const reading = context.reading(name);
   reading.expectsHeader = false;
   const input = await openInput(bytesOf(argument), reading);
-  return { path: '-', name, quoted: shellWord(argument, context.shell), input };
+  reading.expectsHeader = input.format?.isDeclared === true;
+  const quoted = shellWord(argument, context.shell);
+  return { path: '-', name, quoted, input, isFragment: isFragment(input) };
+}
+
+/** Whether an input is a chain in quotes that could not be a file, so that no line can be added. */
+export function isQuotedFragment({ name, isFragment = false }: InputFile): boolean {
+  return isFragment && name !== STDIN;
 }
 
 const EXTENSION_OR_SLASH = /\.\w+$|\//;

@@ -5,7 +5,9 @@ import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/explain.js';
+import { lemmasEvidence } from '../../proof/lemmas/evidence.js';
 import type { ReadProof } from '../../proof/lemmas/format/result.js';
+import type { ProofEvidence } from '../../proof/verdict/evidence.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
@@ -17,10 +19,11 @@ import {
 } from '../model/model-of.js';
 
 /** The kernel's verdict on a proof with lemmas, or its error in words. */
-type CheckedLemmas =
+type CheckedLemmas = { readonly evidence: ProofEvidence } & (
   | { readonly kind: 'accepted'; readonly verdict: ProofAccepted }
   | (ProofError & { readonly kind: 'rejected' })
-  | (ProofError & { readonly kind: 'incomplete' });
+  | (ProofError & { readonly kind: 'incomplete' })
+);
 
 /** Checks a proof in a model, one case at a time. */
 export async function checkLemmas(
@@ -31,8 +34,9 @@ export async function checkLemmas(
 ): Promise<CheckedLemmas> {
   const work = checkingProof(read.proof, model, claim);
   const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
+  const evidence = lemmasEvidence(read, model, verdict);
   if (verdict.kind === 'accepted') {
-    return { kind: 'accepted', verdict };
+    return { kind: 'accepted', verdict, evidence };
   }
 
   const error = await perform(
@@ -42,6 +46,7 @@ export async function checkLemmas(
   );
   return {
     ...error,
+    evidence,
     diagnostic: withProcessesHint(error.diagnostic, model),
     kind: verdict.kind === 'too-long' ? 'incomplete' : 'rejected',
   };

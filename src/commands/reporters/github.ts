@@ -1,4 +1,4 @@
-import type { Finding, Report } from '../../report/answer.js';
+import { errorWithSize, type Finding, type Report } from '../../report/answer.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { messageWithAdvice } from '../../support/input/fix.js';
 import { visibleLines } from '../../support/text/escape.js';
@@ -44,7 +44,7 @@ function annotation(finding: Finding): string {
     const { conclusion, verdict = 'accepted' } = finding;
     return `::notice ${file},title=${escapeProperty(verdict)}::${escapeMessage(conclusion)}`;
   }
-  return problem('error', finding.source, finding.diagnostic);
+  return problem('error', finding.source, errorWithSize(finding));
 }
 
 function problem(

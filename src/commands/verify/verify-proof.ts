@@ -24,7 +24,7 @@ export async function verifyProof(
   const proof = await findProof(context, 'check', path, request.requirement);
   const checked = await checkProof(context, proof, request);
   const answer = proof.file ? await withDirectivesExplained(context, proof.file, checked) : checked;
-  return { ...answer, reports: checked.reports };
+  return { ...answer, reports: checked.reports, judgements: checked.judgements };
 }
 
 /** Returns the request of `check` that requires the whole bound. @throws CommandError */

@@ -21,9 +21,9 @@ import { movesOf } from './moves.js';
 export function* shownPlan(subject: ChainSubject): Work<Plan | undefined> {
   if (!fitsPlan(subject.model)) return undefined;
   if (subject.kind === 'given') {
-    const { verdict, statements = [], executions, total } = subject;
-    if (verdict.kind !== 'accepted' || executions.length !== total || statements.length > 1)
-      return undefined;
+    const { verdict, gaps, statements = [], executions, total } = subject;
+    const hasEveryLink = verdict.kind !== 'rejected' && gaps === undefined;
+    if (!hasEveryLink || executions.length !== total || statements.length > 1) return undefined;
   }
   const { whole } = embeddedChain(subject);
   yield 0;

@@ -14,6 +14,7 @@ export async function fixUnderClaim(source: CheckedSource): Promise<FixedError |
     ...claimingBound(source.options),
     otherSizes: otherSizes && (() => otherSizes().map(claimingBound)),
     gaps: 'reject',
+    goal: source.goal,
   });
   return checked.status === 'rejected' ? errorFix(await diagnosisOf(checked), 0) : undefined;
 }

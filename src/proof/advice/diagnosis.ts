@@ -1,9 +1,11 @@
+import { itemAt } from '../../support/collections/item-at.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import type { RejectedChain } from '../check/checked-chain.js';
+import { asPieces } from '../check/pieces.js';
 import { explainFaults, type Hints, ON_MODEL_LINE } from '../faults/explain-fault.js';
+import { isForbiddenGap } from '../faults/faults.js';
 import type { FaultCause } from './cause.js';
 import { causesOf } from './causes.js';
-import { asPieces } from './pieces.js';
 
 /** The errors of a rejected chain, with their causes. It has no edits. */
 export interface Diagnosis {
@@ -31,21 +33,16 @@ export async function diagnosisOf(
   const isInPieces = pieces !== undefined;
   const causes = hints === 'all' ? await causesOf(shown, renumbering) : [];
 
-  const asWritten = isInPieces ? errorsAsWritten(checked) : undefined;
   const explained = explainFaults(shown.faulty, shown.requirements, hints, renumbering);
   const [first, ...others] = explained.map(
     (diagnostic, index): Diagnostic => ({
       ...diagnostic,
       ...(causes[index] && { hint: causes[index].hint }),
-      ...(asWritten && { asWritten: index === 0 ? asWritten : [] }),
+      // The kernel only knows that a ≈ is no single link, which is not what its author has claimed.
+      ...(isForbiddenGap(itemAt(shown.faulty.faults, index)) && { code: 'claim.gap' }),
     }),
   );
   return { shown, isInPieces, diagnostics: [first!, ...others], causes };
-}
-
-/** Returns the codes and positions of the errors that a text has if it is read as one chain. */
-function errorsAsWritten({ faulty, requirements }: RejectedChain): Diagnostic['asWritten'] {
-  return explainFaults(faulty, requirements, 'few').map(({ code, at }) => ({ code, at }));
 }
 
 /** The first error of a chain that a command cannot use. */

@@ -48,7 +48,7 @@ export async function fewerRoundsCause(draft: FaultyDraft): Promise<FaultCause |
   if ((await checkWithRounds(draft, rounds)).status !== 'proof') return undefined;
 
   const hint =
-    `this is a complete proof for ${count(rounds, 'round')}, but ${model.rounds} rounds need a ` +
+    `this chain rules out ${count(rounds, 'round')}, but ${model.rounds} rounds need a ` +
     `new proof, not a fix. Start in the last round: let p${checked.first} crash in round ` +
     `${model.rounds}, and remove its messages one at a time. Before a process misses a message ` +
     'in an earlier round, silence it in the next one. A proof with lemmas does this for every f';

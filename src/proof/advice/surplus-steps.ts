@@ -3,10 +3,13 @@ import type { Diagnostic, FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines, fixOf } from '../../support/input/fix.js';
 import { checkAgain } from '../check/check-again.js';
 import type { RejectedChain } from '../check/checked-chain.js';
-import { inserting, linesIn, MAX_DRAFT_LINES } from '../fix/draft.js';
+import { linesIn, MAX_DRAFT_LINES } from '../check/draft-lines.js';
+import { inserting } from '../fix/draft.js';
 import { type DraftTerm, draftTerms, termIndexAt } from '../fix/draft-terms.js';
+import { verdictAfter } from '../fix/edit-verdict.js';
 import { EditGate } from '../fix/gate.js';
 import { validSteps } from '../next/valid-steps.js';
+import { lastingReason } from '../verdict/explain-shortfall.js';
 
 /**
  * If a chain is a whole proof before its first error, returns the fix that turns the later steps
@@ -39,10 +42,15 @@ export async function surplusStepsFix(
   if (!(await new EditGate({ source, lines, model }).admits(edits, [model.n]))) {
     return undefined;
   }
+
+  const { shortfalls } = await verdictAfter({ source, lines }, edits);
+  const reason = lastingReason(shortfalls);
+  const progress = reason ? 'the chain already reaches its end' : 'the proof is already complete';
+  const caveat = reason ? ` Even so, the file ${reason}.` : '';
   return {
     hint:
-      `the proof is already complete at line ${end.at.line}, so the later steps can go. ` +
-      'Delete them, or turn them into comments.',
+      `${progress} at line ${end.at.line}, so the later steps can go. ` +
+      `Delete them, or turn them into comments.${caveat}`,
     fix: fixOf(lines, edits, source.reading.lineEnd),
   };
 }

@@ -5,7 +5,11 @@ import type { ChainCheckOptions } from './options.js';
 
 /** Checks a text with some other options, and without the notes on how it is read. */
 export async function checkAgain(
-  { text, reading, options }: Omit<CheckedSource, 'text'> & { readonly text: Uint8Array | string },
+  {
+    text,
+    reading,
+    options,
+  }: Pick<CheckedSource, 'reading' | 'options'> & { readonly text: Uint8Array | string },
   changes: Partial<ChainCheckOptions>,
 ): Promise<CheckedChain> {
   const input = await openInput(text, reading.withoutNotes());

@@ -153,5 +153,6 @@ function rankOf({ check, findings: { faults, verdict } }: Attempt): number {
 /** Whether the chain has gaps, or is rejected for one. */
 function lacksLinks({ check, findings }: Attempt): boolean {
   if (findings.faults.isEmpty) return check.hasGaps;
-  return findings.faults.faults(true).faults.every((it) => codeOf(it) === 'claim.gap');
+  const [first] = findings.faults.faults(false).faults;
+  return codeOf(first) === 'claim.gap';
 }

@@ -1,5 +1,5 @@
 import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';
-import { type ChainFault, isForbiddenGap, positionOf, underlyingFault } from '../faults/faults.js';
+import { type ChainFault, isForbiddenGap, positionOf } from '../faults/faults.js';
 import { checkAgain } from './check-again.js';
 import type { RejectedChain, StatementsSummary } from './checked-chain.js';
 
@@ -17,9 +17,8 @@ export async function decideForbiddenGap(
   { source }: RejectedChain,
   fault: ChainFault,
 ): Promise<GapDecision | undefined> {
-  const underlying = underlyingFault(fault);
-  const at = positionOf(underlying);
-  if (!isForbiddenGap(underlying) || source === undefined || at === undefined) {
+  const at = positionOf(fault);
+  if (!isForbiddenGap(fault) || source === undefined || at === undefined) {
     return undefined;
   }
 

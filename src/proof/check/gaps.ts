@@ -14,6 +14,8 @@ export class GapList {
   constructor(
     readonly model: Model,
     readonly allowsGaps: boolean,
+    /** Whether to collect even forbidden gaps, to find out if one of them is false. */
+    readonly keepsForbidden: boolean,
   ) {}
 
   /** Takes a step that is a gap. Returns a fault if gaps are not allowed. */
@@ -29,7 +31,8 @@ export class GapList {
     ] as const;
     const named = written.at.variables && { names };
     const gap = { ...named, ...written, from: before.execution, to: step.execution, index };
-    if (this.allowsGaps) return void this.gaps.push(gap);
+    if (this.allowsGaps || this.keepsForbidden) this.gaps.push(gap);
+    if (this.allowsGaps) return undefined;
     // If the inputs change, then the ellipsis leaves out the heart of the proof.
     if (gap.obstacle && gap.from.inputs.every((input, p) => input === gap.to.inputs[p]))
       this.guesses.set(gap.at.line, ellipsisGuess(gap));

@@ -27,18 +27,26 @@ export class LinkCheck {
   /** The first and the latest execution, if they are valid. */
   #start: Execution | undefined;
   #last: Execution | undefined;
+  #claim: Claim | undefined;
   readonly #test = once(() => new LinkTest(this.model));
 
   constructor(
     readonly model: Model,
-    readonly claim: Claim | undefined,
+    claim: Claim | undefined,
   ) {
+    this.#claim = claim;
     this.#checker = new Checker(model, claim);
   }
 
   /** The execution at which the next link starts. */
   get last(): Execution | undefined {
     return this.#last;
+  }
+
+  /** Leaves the required claim to the caller. This must happen before the first step. */
+  dropClaim(): void {
+    this.#claim = undefined;
+    this.#checker = new Checker(this.model);
   }
 
   /** @param index the number of executions before this one */
@@ -97,13 +105,13 @@ export class LinkCheck {
     const verdict = this.#checker.verdict();
     if (this.#progress === 'whole' || verdict.kind === 'rejected') return verdict;
     const start = this.#start!;
-    const claim = this.claim ?? claimOf(this.model, start, verdict.end);
+    const claim = this.#claim ?? claimOf(this.model, start, verdict.end);
     return this.wrongEnd(verdict.end, links) ?? { ...verdict, claim, links, start };
   }
 
   /** Why a chain that must prove the bound cannot end here, even if it has other errors. */
   wrongEnd(execution: Execution, index: number): Rejected | undefined {
-    if (this.claim !== 'bound') return undefined;
+    if (this.#claim !== 'bound') return undefined;
     const atStart = (this.#start && forcedValue(this.model, this.#start)) ?? 0;
     if (forcedValue(this.model, execution) === 1 - atStart) return undefined;
     const fault = { code: 'claim.end', path: [] } as const;

@@ -143,7 +143,7 @@ async function checkAsStatements(input: Input, options: ChainCheckOptions): Prom
 
 /**
  * Reads the pieces as separate statements if that makes them a complete proof. Otherwise the break
- * in the chain remains an error, whose cause `advice/pieces.ts` finds.
+ * in the chain remains an error, whose cause `pieces.ts` finds.
  */
 async function checkAsPieces(
   input: Input,
@@ -151,7 +151,12 @@ async function checkAsPieces(
   options: ChainCheckOptions,
 ): Promise<ReadChain> {
   const copy = await openInput(text, input.reading.withoutNotes());
-  const trial = await checkAsStatements(copy, { ...options, all: false, keep: undefined });
+  const trial = await checkAsStatements(copy, {
+    ...options,
+    all: false,
+    keep: undefined,
+    goal: undefined,
+  });
   if (!isCompleteProof(trial)) {
     return checkAsPlainChain(input, options);
   }

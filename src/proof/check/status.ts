@@ -39,7 +39,7 @@ export function addFalseGaps(faults: ReadChain['faults'], gaps: readonly Decided
   for (const { noChain, at, index } of gaps) {
     if (noChain?.code === 'chain.not-connected') {
       const fault = { ...noChain, code: noChain.code, path: [] };
-      faults.add({ kind: 'demand', at, fault }, index);
+      faults.addFalseGap({ kind: 'demand', at, fault }, index);
     }
   }
 }
@@ -55,13 +55,15 @@ export async function statusOf(
   const contents: ChainContents = { first, requirements, steps, gaps, definitions, statements };
 
   if (!model || !faults.isEmpty) {
-    const faulty = faultyChain(chain, model, first, options.all ?? false);
-    const [fault] = faulty.faults;
+    const [fault] = faults.faults(false).faults;
     // A text that only exceeds a limit may still be right.
     if (model && fault.kind === 'unreadable' && isIncomplete(fault.diagnostic.code)) {
       return { ...contents, status: 'undecided', model, diagnostic: fault.diagnostic };
     }
-    return { ...contents, status: 'rejected', model, faulty, source };
+
+    const faulty = faultyChain(chain, model, first, options.all ?? false);
+    const lacks = options.goal && !faults.hasError ? faults.lacks : undefined;
+    return { ...contents, status: 'rejected', model, faulty, lacks, source };
   }
 
   if (!verdict) {
@@ -93,7 +95,7 @@ async function sketchStatus(
   for (const { noChain, at } of contents.gaps) {
     if (noChain) {
       const diagnostic = namingInstance({ ...noChain, at });
-      return { ...contents, status: 'undecided', model, diagnostic };
+      return { ...contents, status: 'undecided', model, verdict, diagnostic };
     }
   }
 
@@ -104,8 +106,8 @@ async function sketchStatus(
   if (options.gaps === 'check') {
     const tooLong = await run(options, 'checking gaps', checkFilled(sketch, options.share));
     if (tooLong) {
-      return { ...contents, status: 'undecided', model, diagnostic: tooLong, sketch };
+      return { ...contents, status: 'undecided', model, verdict, diagnostic: tooLong, sketch };
     }
   }
-  return { ...contents, status: 'sketch', model, sketch };
+  return { ...contents, status: 'sketch', model, verdict, sketch };
 }

@@ -16,13 +16,7 @@ import {
   SMALLER_LINKS,
 } from './explain-rejection.js';
 import { explainUnreadable } from './explain-unreadable.js';
-import {
-  type ChainFault,
-  type FaultyChain,
-  isForbiddenGap,
-  positionOf,
-  underlyingFault,
-} from './faults.js';
+import type { ChainFault, FaultyChain } from './faults.js';
 
 /** With `few`, the reader is left to work out why a link is invalid. */
 export type Hints = 'all' | 'few';
@@ -40,32 +34,14 @@ export function explainFaults(
   hints: Hints,
   renumbering = ON_MODEL_LINE,
 ): readonly Diagnostic[] {
-  return faults.map((fault, index) => {
-    const repeated = repeatedError(faults, index);
-    const it = repeated ?? explainFault(fault, model, requirements, hints, first);
+  return faults.map((fault) => {
+    const it = explainFault(fault, model, requirements, hints, first);
     const isOneTooHigh =
       first === 0 && !it.at?.pointer && model && unknownProcess(fault) === model.n;
     if (!isOneTooHigh) return it;
     const hint = `to number the processes p1 to p${model.n}, ${renumbering}`;
     return { ...it, hint };
   });
-}
-
-/** For an end of a chain from α^n, refers to the real error if another diagnostic explains it. */
-function repeatedError(faults: readonly ChainFault[], index: number): Diagnostic | undefined {
-  const fault = faults[index]!;
-  const place = fault.kind === 'rejected' && fault.backwards && positionOf(fault.backwards);
-  if (fault.kind !== 'rejected' || !place) return undefined;
-
-  const isThere = (other: ChainFault): boolean => {
-    const at = positionOf(other);
-    return at?.line === place.line && at.column === place.column;
-  };
-  // The diagnostic that points at the error explains it, or else the first one that is about it.
-  const isAboutIt = (other: ChainFault): boolean => isThere(underlyingFault(other));
-  const isExplained = (faults.find(isThere) ?? faults.find(isAboutIt)) !== fault;
-  const message = `the chain from all 1 is no proof, because of the error on line ${place.line}`;
-  return isExplained ? { code: fault.rejected.fault.code, at: fault.at, message } : undefined;
 }
 
 /**
@@ -100,37 +76,12 @@ function explainInstance(
       ...explainRequirement(fault.fault, requirements, first),
     });
   if (model === undefined) throw new Error('a chain was rejected without a model');
-  const { at, rejected, backwards } = fault;
-  if (backwards) {
-    const cause = explainFault(backwards, model, requirements, hints, first);
-    return { code: rejected.fault.code, at, ...explainBackwards(backwards, cause, first) };
-  }
-
+  const { at, rejected } = fault;
   const explain = hints === 'all' ? explainNamedRejection : studentHint;
   const explanation = fault.isGap
     ? { message: 'this ≈ is a gap, because no single link joins its executions', hint: NO_GAPS }
     : explain(rejected, model, first, nameOfLink(fault, first));
   return namingInstance({ code: rejected.fault.code, at, ...explanation });
-}
-
-/** Says where a chain from α^n goes wrong, because the diagnostic cannot point there. */
-function explainBackwards(
-  fault: ChainFault,
-  { at, message, hint }: Diagnostic,
-  first: number,
-): Explanation {
-  const subject = 'the chain from all 1';
-  const place = at ? ` on line ${at.line}` : '';
-
-  if (fault.kind === 'demand' && fault.fault.code === 'claim.end') {
-    const found = briefExecution(fault.fault.found, first);
-    const wanted = briefExecution(fault.fault.wanted, first);
-    return {
-      message: `${subject} ends at ${found}${place}, not at α^0 = ${wanted} without failures`,
-    };
-  }
-  const problem = isForbiddenGap(fault) ? `a gap${place}` : `an error${place}: ${message}`;
-  return { message: `${subject} has ${problem}`, ...(hint && { hint }) };
 }
 
 /** A link is called by the author's names. In a statement, it has no number. */

@@ -20,11 +20,6 @@ export type ChainFault = (
       readonly names?: readonly [before: string | undefined, after: string | undefined];
       /** Whether the link is part of a statement, and so has no number in a chain. */
       readonly isStatement?: true;
-      /**
-       * For an end of a chain that starts at α^n, the real reason why that chain is no proof.
-       * @internal
-       */
-      readonly backwards?: ChainFault;
     }
   | {
       readonly kind: 'demand';
@@ -85,14 +80,19 @@ export function codeOf(it: ChainFault): string {
   return it.kind === 'rejected' ? it.rejected.fault.code : it.fault.code;
 }
 
-/** The fault that the author has to repair, which for a chain from α^n is not its start. */
-export function underlyingFault(fault: ChainFault): ChainFault {
-  return (fault.kind === 'rejected' && fault.backwards) || fault;
-}
-
 /** Whether a fault is a gap where gaps are not allowed. The gap may be true or false. */
 export function isForbiddenGap(fault: ChainFault): boolean {
   return codeOf(fault) === 'claim.gap' || (fault.kind === 'rejected' && fault.isGap === true);
+}
+
+/** What a chain can lack although none of its steps is false. */
+export type Lack = 'gap' | 'ends';
+
+/** Returns what a fault says that the chain lacks, or undefined if the fault is an error. */
+function lackIn(fault: ChainFault): Lack | undefined {
+  if (isForbiddenGap(fault)) return 'gap';
+  const code = codeOf(fault);
+  return code === 'claim.start' || code === 'claim.end' ? 'ends' : undefined;
 }
 
 export function unreadableFault({
@@ -123,7 +123,7 @@ export interface FaultTally {
   readonly right: number;
 }
 
-/** The result for a chain with at least one fault. Unless `all` is set, it has only the first. */
+/** The result for a chain with at least one fault. Unless `all` is set, it has only one. */
 export function faultyChain(
   { faults, links, right }: FaultTally,
   model: Model | undefined,
@@ -152,13 +152,33 @@ interface ListedFault {
 export class FaultList {
   readonly #listed: ListedFault[] = [];
   #omitted = 0;
+  /** The first fault that is more than a lack. It may come after all the listed ones. */
+  #firstError: Pick<ListedFault, 'fault' | 'index'> | undefined;
+  readonly #lacks = new Set<Lack>();
 
   get isEmpty(): boolean {
     return this.#listed.length === 0;
   }
 
+  /** Whether a fault says that something is wrong, and not only that something is lacking. */
+  get hasError(): boolean {
+    return this.#firstError !== undefined;
+  }
+
+  /** What the faults say that the chain lacks, with a gap first. */
+  get lacks(): readonly Lack[] {
+    return (['gap', 'ends'] as const).filter((lack) => this.#lacks.has(lack));
+  }
+
   /** @param index the number of the execution that the fault is at */
   add(fault: ChainFault, index: number): void {
+    const lack = lackIn(fault);
+    if (lack) {
+      this.#lacks.add(lack);
+    } else if (index < (this.#firstError?.index ?? Infinity)) {
+      this.#firstError = { fault, index };
+    }
+
     const listed = this.#listed;
     const { line, variables } = positionOf(fault) ?? {};
     const same =
@@ -166,27 +186,29 @@ export class FaultList {
       listed.find((it) => it.instances.size > 0 && positionOf(it.fault)?.line === line);
     const instances = same?.instances ?? new Set<object>();
     if (variables) instances.add(variables);
-    if (same && same.index <= index) return;
+    // A false instance of a line matters more than one that is only a gap.
+    const replacesLack = same && !lack && lackIn(same.fault) !== undefined;
+    if (same && same.index <= index && !replacesLack) return;
     if (same) listed.splice(listed.indexOf(same), 1);
     const place = listed.findLastIndex((it) => it.index <= index) + 1;
     listed.splice(place, 0, { fault, index, instances });
     this.#omitted += listed.splice(MAX_KEPT).length;
   }
 
-  /** Adds details to the faults that have become known only later. */
-  amend(amended: (fault: ChainFault) => ChainFault): void {
-    for (const [place, listed] of this.#listed.entries()) {
-      this.#listed[place] = { ...listed, fault: amended(listed.fault) };
-    }
+  /** Adds the fault of a false gap, in place of the one that only forbids that gap. */
+  addFalseGap(fault: ChainFault, index: number): void {
+    const place = this.#listed.findIndex((it) => it.index === index && isForbiddenGap(it.fault));
+    if (place >= 0) this.#listed.splice(place, 1);
+    this.add(fault, index);
   }
 
-  /** All faults, or only the first. There must be one. */
+  /** All faults, or only the first error. If there is none, that is the first lack. */
   faults(all: boolean): Pick<FaultyChain, 'faults' | 'more'> {
     const [first, ...others] = this.#listed.map(({ fault, instances: { size } }) =>
       all && size > 1 ? { ...fault, instances: size } : fault,
     );
     return all
       ? { faults: [first!, ...others], more: this.#omitted }
-      : { faults: [first!], more: 0 };
+      : { faults: [this.#firstError?.fault ?? first!], more: 0 };
   }
 }

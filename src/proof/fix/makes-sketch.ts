@@ -1,7 +1,7 @@
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import type { CheckedSource } from '../check/checked-chain.js';
-import { linesIn } from './draft.js';
+import { linesIn } from '../check/draft-lines.js';
 import { draftTerms } from './draft-terms.js';
 
 /** Whether some edits put the first `≈` into a text. */

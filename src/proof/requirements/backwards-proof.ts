@@ -2,7 +2,7 @@ import { areForcedApart } from '../../kernel/chain/problem.js';
 import type { Claim } from '../../kernel/chain/verdict.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { ChainRequirements } from './requirements.js';
+import type { ChainRequirements, RequirementFault } from './requirements.js';
 
 /*
  * ~ is symmetric, so a finished chain from α^n to α^0 proves the bound too. The kernel accepts
@@ -18,6 +18,12 @@ export function mayProveBackwards(
 ): boolean {
   const asksForOtherChain = claim === 'similar' || from !== undefined || to !== undefined;
   return !asksForOtherChain && model.problem === undefined && isUnanimous(start, 1);
+}
+
+/** Returns the fault of a chain from α^n that has to prove the bound, but does not end at α^0. */
+export function wrongBackwardsEnd(found: Execution): RequirementFault | undefined {
+  const wanted = { inputs: found.inputs.map(() => 0), crashes: [] };
+  return isUnanimous(found, 0) ? undefined : { code: 'claim.end', path: [], wanted, found };
 }
 
 /** Whether validity forces different decisions at these ends, in either order. */

@@ -43,6 +43,12 @@ export interface ChainRequirements {
    */
   readonly leavesRoundsOpen?: boolean | undefined;
   /**
+   * Whether a chain for fewer rounds than the model has is checked all the same. It then proves too
+   * little, which is for `judge` to say.
+   * @internal
+   */
+  readonly allowsFewerRounds?: boolean | undefined;
+  /**
    * The options that set the fields of the model, so that an error can say which one to change.
    * @internal
    */
@@ -169,11 +175,13 @@ export function modelMismatch(
 }
 
 function requiredOf(found: Model, requirements: ChainRequirements): Partial<Model> {
-  const { model = found, problem, leavesRoundsOpen } = requirements;
+  const { model = found, problem, leavesRoundsOpen, allowsFewerRounds } = requirements;
+  const hasFewerRounds = found.rounds < (model.rounds ?? 0);
+  const keepsRounds = leavesRoundsOpen || (allowsFewerRounds && hasFewerRounds);
   return {
     ...model,
     ...(problem && { problem }),
-    ...(leavesRoundsOpen && { rounds: found.rounds }),
+    ...(keepsRounds && { rounds: found.rounds }),
   };
 }
 

@@ -6,7 +6,7 @@ import { count } from '../../support/text/count.js';
 import type { CheckAnswer } from '../answer.js';
 import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
-import { faultAnswer, rejectedHead } from './check-answer.js';
+import { faultAnswer, verdictHead } from './check-answer.js';
 import { proofErrorSentences } from './error-sentences.js';
 import { renderComparisons } from './similarity.js';
 import { viewTable } from './view-table.js';
@@ -36,7 +36,7 @@ export function proofErrorAnswer(file: string, model: Model, error: ProofError):
         trailText(details, style),
         executionsText(details, model, style),
         renderAdvice(diagnostic, style),
-        `${rejectedHead(file, screen)}nothing is proven`,
+        `${verdictHead(file, screen)}nothing is proven`,
       ];
       return `${paragraphs.flatMap((it) => it?.trimEnd() || []).join('\n\n')}\n`;
     },

@@ -2,6 +2,8 @@ import { briefExecution, formatExecution } from '../../model/notation/notation.j
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { Hints } from '../../proof/faults/explain-fault.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
+import { lastingReason } from '../../proof/verdict/explain-shortfall.js';
+import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import { length } from '../../similarity/chain/derivation.js';
 import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
 import { groupBy } from '../../support/collections/groups.js';
@@ -10,7 +12,7 @@ import { exactNumber } from '../../support/text/json.js';
 import type { CheckAnswer } from '../answer.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
-import { headUnlessDraft } from './check-answer.js';
+import { verdictHead } from './check-answer.js';
 import {
   NEEDS_STANDARD_VALIDITY,
   needsStandardValidity,
@@ -26,6 +28,7 @@ const MAX_LISTED = 20;
 export function sketchAnswer(
   file: string,
   sketch: Sketch,
+  verdict: FinalVerdict,
   {
     statements,
     why,
@@ -38,7 +41,7 @@ export function sketchAnswer(
 ): CheckAnswer {
   const { model, links, start, end, gaps } = sketch;
   const [result, ...meaning] = [
-    ...sketchConclusion(sketch),
+    ...sketchConclusion(sketch, verdict),
     ...breakOffSentence(statements, hints),
     ...(why ? readingLines(statements) : []),
   ];
@@ -46,7 +49,7 @@ export function sketchAnswer(
   return {
     outcome: 'holds',
     text: (screen) =>
-      headUnlessDraft(screen.style.warning('sketch'), file, screen) +
+      verdictHead(file, screen) +
       `${[result.slice(0, -1), ...meaning].join('\n')}\n` +
       (hints === 'all' ? gapsText(sketch, screen.style) : ''),
     data: {
@@ -83,16 +86,21 @@ function gapsText(sketch: Sketch, style: Style): string {
 }
 
 /** The verdict on a sketch in sentences: what it lacks, and what it would prove. */
-export function sketchConclusion(sketch: Sketch): readonly [result: string, ...meaning: string[]] {
+export function sketchConclusion(
+  sketch: Sketch,
+  verdict: FinalVerdict,
+): readonly [result: string, ...meaning: string[]] {
   const { model, first, links, start, end } = sketch;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   const gaps = count(writtenGaps(sketch).length, 'gap');
-  const isBound = areOppositeEnds(model, start, end);
+  const hasEnds = areOppositeEnds(model, start, end);
+  const reason = lastingReason(verdict.ofWholeBound);
   return [
     `every step holds, but sameview had to fill ${gaps}, so this is not a finished proof.`,
     `Written out, the sketch's ${groupedCount(links, 'link')} from ${from} to ${to} would ` +
-      `${isBound ? '' : 'not yet '}prove the lower bound.`,
-    ...(isBound ? [] : [adviceOnEnds(sketch)]),
+      `${hasEnds && !reason ? '' : 'not yet '}prove the lower bound.`,
+    ...(hasEnds ? [] : [adviceOnEnds(sketch)]),
+    ...(reason ? [`This file ${reason}.`] : []),
     ...validityRemarks(sketch, first),
   ];
 }

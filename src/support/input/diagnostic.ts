@@ -28,8 +28,8 @@ export interface Diagnostic {
   /** The edits that the hint proposes. The edited text has been checked. */
   readonly fix?: Fix;
   /**
-   * Set if this error is the cause of those that the checker found, as when a chain is read again
-   * as separate pieces. It lists the checker's errors, which are the ones that a scenario records.
+   * Set if this error is the cause of those that the checker found, as when a lemma is used
+   * wrongly. It lists the checker's errors, which are the ones that a scenario records.
    */
   readonly asWritten?: readonly Pick<Diagnostic, 'code' | 'at'>[];
 }

@@ -106,13 +106,27 @@ const CHECK = {
 law([fc.constantFrom(...PROOFS), optionsFrom(CHECK)], RUNS)(
   'check agrees with its command',
   async (proof, options) => {
-    const { data, codes, warnings = [], notes } = await command(['check', '-'], options, proof);
+    // Without a header, the library would take the text for a fragment, and not for a file.
+    const text = `sameview/chain 1\n${proof}`;
+    const { data, codes, warnings = [], notes } = await command(['check', '-'], options, text);
     const { file: _file, source: _source, ...report } = data!;
-    expect(await check(proof, options)).toMatchObject({
+    expect(await check(text, options)).toMatchObject({
       ...report,
       notes,
       diagnostics: codes.map((code) => ({ code })),
       warnings: warnings.map(({ code }) => ({ code })),
+    });
+  },
+);
+
+law([fc.constantFrom(...PROOFS), optionsFrom(CHECK)], RUNS)(
+  'check of a fragment agrees with its command for a chain in quotes',
+  async (proof, options) => {
+    const { data, codes } = await command(['check', proof], options);
+    const { file: _file, source: _source, ...report } = data!;
+    expect(await check(proof, options)).toMatchObject({
+      ...report,
+      diagnostics: codes.map((code) => ({ code })),
     });
   },
 );

@@ -45,7 +45,8 @@ test('a generated chain is verified only if it has the rounds of the whole bound
   expect((await verify(generate({ n: 12, f: 10 }))).verified).toBe(true);
   expect((await verify([...generate({ n: 3, f: 1 })], { n: 3, f: 1 })).verified).toBe(true);
   expect(await verify(generate({ n: 4, f: 2, rounds: 1 }))).toMatchObject({
-    verdict: 'rejected',
+    verdict: 'unfinished',
+    shortfalls: ['rounds'],
     verified: false,
     diagnostics: [
       { code: 'claim.few-rounds', hint: expect.stringContaining('call check with rounds: 1') },

@@ -187,7 +187,7 @@ test('links can be tapped on a phone, and each slip gets a hint', async () => {
 test('a half-typed line keeps the diagram', async () => {
   const visit = await follow(chain(UNFINISHED));
   await append(visit, '~p2 000 p0');
-  await hasStatus(visit, 'Error');
+  await hasStatus(visit, 'Invalid');
   expect(await visit.text('.builder dd')).toBe('000 p0@1-p2');
   expect(await visit.page.locator('.board > svg').isVisible()).toBe(true);
 });

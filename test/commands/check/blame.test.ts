@@ -5,27 +5,25 @@ const HEADER = 'sameview/chain 1\nn=3 f=1\n';
 const UNFINISHED = 'unfinished: n=3, f=1: every link is valid, but the proof has a gap';
 
 describe('a gap', () => {
-  test.each([
-    ['α^0 ≈ α^3', 'link.no-witness'],
-    ['000 ~ ... ~ 111', 'claim.gap'],
-    ['α^i ≈ α^{i+1}', 'link.no-witness'],
-    ['α^3 ≈ α^0', 'claim.start'],
-  ])('in %s leaves a proof unfinished, and expand finishes it', async (text, code) => {
-    const stdin = `${HEADER}${text}\n`;
-    const { exit, stdout } = await sameview('verify -', { stdin });
-    expect(exit).toBe(1);
-    expect(stdout).toContain(code);
-    expect(stdout).toContain(UNFINISHED);
-    expect(stdout).toContain('sameview expand');
+  test.each(['α^0 ≈ α^3', '000 ~ ... ~ 111', 'α^i ≈ α^{i+1}', 'α^3 ≈ α^0'])(
+    'in %s leaves a proof unfinished, and expand finishes it',
+    async (text) => {
+      const stdin = `${HEADER}${text}\n`;
+      const { exit, stdout } = await sameview('verify -', { stdin });
+      expect(exit).toBe(1);
+      expect(stdout).toContain('claim.gap');
+      expect(stdout).toContain(UNFINISHED);
+      expect(stdout).toContain('sameview expand');
 
-    const expanded = await sameview('expand -', { stdin });
-    expect((await sameview('verify -', { stdin: expanded.stdout })).exit).toBe(0);
-  });
+      const expanded = await sameview('expand -', { stdin });
+      expect((await sameview('verify -', { stdin: expanded.stdout })).exit).toBe(0);
+    },
+  );
 
   test('that is false is neither called unfinished nor left to expand', async () => {
     const stdin = 'sameview/chain 1\nn=3 f=1 rounds=2\n000 ≈ 111\n';
     const { stdout } = await sameview('verify -', { stdin });
-    expect(stdout).toContain('no chain connects these executions');
+    expect(stdout).toContain('chain.not-connected: no chain connects 000 to 111');
     expect(stdout).not.toMatch(/unfinished|expand/);
   });
 

@@ -105,7 +105,7 @@ describe.each([
     expect((await sameview(`check - ${waiver}`, { stdin })).exit).toBe(0);
   });
 
-  test('is one failure in a report, and keeps its verdict and its warning in JSON', async () => {
+  test('is one failure in a report, and is unfinished with a warning in JSON', async () => {
     const report = async (reporter: string) =>
       (await sameview(`check - --reporter ${reporter}`, { stdin })).stdout;
     expect(JSON.parse(await report('gradescope'))).toEqual({
@@ -113,7 +113,7 @@ describe.each([
     });
     expect((await report('github')).match(/^::\w+/gm)).toEqual(['::error']);
     expect(JSON.parse(await report('json'))).toMatchObject({
-      verdict: expect.stringMatching(/accepted|sketch/),
+      verdict: 'unfinished',
       warnings: [{ code }],
       diagnostics: [],
     });

@@ -8,7 +8,7 @@ const chain = (body: string) => `sameview/chain 1\nn=3 f=1\n${body}\n`;
 test.each([
   ['a proof with lemmas', PROOF, /links 1\.\.148 of 148 \| uses 2 crashes \| accepted/],
   ['a false lemma', PROOF.replaceAll(/.*silence\(q\).*\n/g, ''), /≁.*can\sstill\stell/s],
-  ['a sketch', chain('α^0 ≈ α^3'), /\| sketch/],
+  ['a sketch', chain('α^0 ≈ α^3'), /\| unfinished.*had\sto\sfill\s1\sgap/s],
   ['a single execution', chain('000'), /no link yet/],
   ['a wrong link', chain('000 ~ 000 p0@1-p2 ~p1 100 p0@1-p2'), /link 2 of 2.*≁p1/s],
   ['a witness that does not exist', chain('000 ~p7 000 p0@1-p2'), /There\sis\sno\sp7/],

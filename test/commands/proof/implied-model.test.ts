@@ -39,7 +39,6 @@ test.each([
   ['inferred rounds and a stated n', [ONE_ROUND, '-n', '4'], true],
   ['inferred rounds and omissions', [ONE_ROUND, '--failures', 'send-omission'], true],
   ['inferred rounds and a gap', ['0000 ~ 0000 p0@1:p2 p1@1:p2 ≈ 1111'], true],
-  ['rounds in its model line', [`n=4 f=2 rounds=1\n${ONE_ROUND}`], true],
   ['rounds that the user has chosen', [ONE_ROUND, '-r', '1'], false],
   ['enough rounds', ['000 ≈ 111'], false],
   ['ends that prove no bound', ['0000 ~ 0000 p0@1:p2 p1@1:p2'], false],
@@ -50,7 +49,14 @@ test.each([
   expect(/note: .* does not rule out 2\s+rounds/.test(stderr)).toBe(misses);
 });
 
-test('verify rejects too few rounds, and does not repeat that in a note', async () => {
+test('a chain in quotes with too few rounds in its model line fails, without a note', async () => {
+  const { exit, stdout, stderr } = await sameview(['check', `n=4 f=2 rounds=1\n${ONE_ROUND}`]);
+  expect(exit).toBe(1);
+  expect(stdout).toMatch(/^unfinished: .*claim\.few-rounds/s);
+  expect(stderr).not.toContain('does not rule out');
+});
+
+test('verify fails too few rounds, and does not repeat that in a note', async () => {
   const { exit, stderr } = await sameview(['verify', `n=4 f=2 rounds=1\n${ONE_ROUND}`]);
   expect(exit).toBe(1);
   expect(stderr).not.toContain('note:');

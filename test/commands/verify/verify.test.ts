@@ -33,11 +33,12 @@ test.each([
   ['a chain for n ≤ 3f', '-n 3 -f 1', '-n 3 -f 1 --failures byzantine', 'claim.few-rounds'],
   ['a shard', '-n 3 -f 1 --shard 1/2', '', 'claim.end'],
   ['a warning', '-n 3 -f 1 --deadline 1,2', '--deadline 1,2', 'claim.late-deadline'],
-])('verify rejects %s', async (_, options, asked, code) => {
+])('verify fails %s', async (_, options, asked, code) => {
+  const verdict = code === 'claim.model' ? 'rejected' : 'unfinished';
   expect(await report(`verify - ${asked}`, await generated(options))).toMatchObject({
     exit: 1,
     verified: false,
-    files: [{ verdict: 'rejected', diagnostics: [{ code }] }],
+    files: [{ verdict, diagnostics: [{ code }] }],
   });
 });
 
@@ -211,7 +212,8 @@ test('the library says whether a proof is verified', async () => {
   expect(await check(PROOF)).toMatchObject({ verified: true });
   expect(await check(SLIDES, { n: '3..5', f: 1 })).toMatchObject({ verified: true });
   expect(await check(SLIDES, { n: 4, f: 2, rounds: 1 })).toMatchObject({
-    provesBound: true,
+    verdict: 'accepted',
+    provesBound: false,
     verified: false,
   });
   expect(await check(PROOF, { n: -1 })).toMatchObject({ verdict: 'invalid', verified: false });

@@ -10,16 +10,19 @@ const statusOf = (text: string) =>
 
 test('a comment that mentions a proof does not turn a chain into one', async () => {
   const text = '# sameview proof, exercise 2\nsameview/chain 1\nn=3 f=1\n000\n≈ 111\n';
-  const source = { file: 'mine.chain', line: 'check mine.chain', text };
-  expect((await checkSource(source, new AbortController().signal)).verdict).toBe('sketch');
+  expect(await statusOf(text)).toMatchObject({
+    verdict: 'unfinished',
+    words: expect.stringContaining('replace each gap'),
+  });
 });
 
 test('a finished chain from all 1 to all 0 is a proof in the editor and on its page', async () => {
-  const source = { file: 'mine.chain', line: 'check mine.chain', text: 'n=2 f=0\n11 ~ 10 ~ 00\n' };
+  const { stdout: text } = await sameview('generate -n 3 -f 1 --between 111 000');
+  const source = { file: 'mine.chain', line: 'check mine.chain', text };
   const { signal } = new AbortController();
   expect((await checkSource(source, signal)).verdict).toBe('accepted');
   expect(await sourceSubject(source, signal)).toMatchObject({
-    subject: { verdict: { isProof: true } },
+    subject: { verdict: { kind: 'accepted' } },
   });
 });
 

@@ -71,7 +71,7 @@ test('a proof ends with its contradiction, and a sketch does not', async () => {
   const [proof, sketch] = [stopsOf(await written(TWO_CRASHES)), stopsOf(await written(SKETCH))];
   expect(proof.at(-1)).toMatchObject({ kind: 'contradiction', title: 'The verdict' });
   expect(proof.at(-1)!.text![0]![0]).toBe('Accepted');
-  expect(sketch.at(-1)!.text![0]![0]).toBe('Sketch');
+  expect(sketch.at(-1)!.text![0]![0]).toBe('Unfinished');
   expect(signsOf(sketch[1]!)).toMatchObject([{ isGap: true }]);
   expect(sketch[1]!.entry!.words).toBe('Statement 1 (gap)');
 });

@@ -278,6 +278,9 @@ const REJECTED: Slips = {
       },
     ],
   ],
+};
+
+const UNFINISHED: Slips = {
   'claim.end': [
     [
       'one input is left as it was',
@@ -294,6 +297,7 @@ test('the unmodified example proof is accepted', async () => {
 
 slips('no proof', PAGE, 'invalid', INVALID);
 slips('rejected', PAGE, 'rejected', REJECTED);
+slips('unfinished', PAGE, 'unfinished', UNFINISHED);
 
 test('every proof.* error code has a test case', () => {
   const codes = Object.keys({ ...INVALID, ...REJECTED });

@@ -44,8 +44,7 @@ slowTest('pieces that all hold are told which link they lack', async () => {
 test.each([
   ['n=4 f=1 failures=one-per-round', '-n 5'],
   ['n=4 f=1 values=3', '-f 1'],
-  ['n=4 f=2 rounds=1', '-f 2'],
-  ['n=4 f=1', '--rounds 2'],
+  ['n=4 f=1', '--rounds 0'],
   ['n=4 f=1', '-f 2'],
 ])('for %s, the hint names %s, and its option gets the file accepted', async (model, typed) => {
   const stdin = `sameview/chain 3\n${model}\n${PROOFS['one line'][1]}`;
@@ -55,6 +54,16 @@ test.each([
   expect((await sameview(`check - ${verb === 'add' ? typed : ''} ${option}`, { stdin })).exit).toBe(
     0,
   );
+});
+
+test.each([
+  ['n=4 f=2 rounds=1', '-f 2', 'add'],
+  ['n=4 f=1', '--rounds 2', 'use'],
+])('%s has too few rounds for %s, and the hint gets it accepted', async (model, typed, verb) => {
+  const stdin = `sameview/chain 3\n${model}\n${PROOFS['one line'][1]}`;
+  const { stdout } = await sameview(`check - ${typed}`, { stdin });
+  expect(stdout).toMatch(new RegExp(`^unfinished: .*claim.few-rounds.*${verb} -r 1`, 's'));
+  expect((await sameview(`check - ${verb === 'add' ? typed : ''} -r 1`, { stdin })).exit).toBe(0);
 });
 
 test.each([
@@ -75,12 +84,13 @@ test.each([
   expect(hint.includes('--strict')).toBe(isNamed);
 });
 
-test('a scenario has the error of the pieces as they are written', async () => {
+test('a scenario has the error that is reported for the pieces', async () => {
   const stdin = PROOFS.pieces.with(6, '100 p1@1 ~p1 110 p1@1').join('\n');
   const data = JSON.parse((await sameview('check - --reporter json', { stdin })).stdout);
   expect(data.diagnostics).toMatchObject([{ code: 'link.witness-faulty', at: { line: 7 } }]);
-  expect(CHECK_RESULT({ outcome: 'invalid', data })).toEqual({
-    verdict: 'invalid',
-    diagnostics: [{ code: 'format.syntax', at: { line: 3 } }],
+  expect(CHECK_RESULT({ outcome: 'fails', data })).toEqual({
+    verdict: 'rejected',
+    model: { n: 3, f: 1, rounds: 1 },
+    diagnostics: [{ code: 'link.witness-faulty', at: { line: 7 } }],
   });
 });

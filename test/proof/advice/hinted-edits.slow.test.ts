@@ -133,7 +133,7 @@ law([fc.integer({ min: 2, max: 3 }), fc.integer({ min: 2, max: 3 }), fc.boolean(
   async (f, correct, statesRounds) => {
     const model = `n=${f + correct} f=${f}${statesRounds ? ` rounds=${f}` : ''}`;
     const error = await errorIn([model, ONE_LINE]);
-    expect(error?.hint).toMatch(new RegExp(`complete proof for 1 round.*crash in round ${f}`));
+    expect(error?.hint).toMatch(new RegExp(`rules out 1 round.*crash in round ${f}`));
     expect(error?.fix).toBeUndefined();
   },
 );

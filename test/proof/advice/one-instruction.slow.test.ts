@@ -30,7 +30,7 @@ describe('a true ≈', () => {
 
     const { exit, stdout } = await sameview('verify -', { stdin: outline });
     expect(exit).toBe(1);
-    expect(stdout).toContain('link.no-witness');
+    expect(stdout).toContain('claim.gap');
     expect(stdout).toContain(advice);
     expect(stdout).not.toContain('did you mean');
   });
@@ -117,13 +117,16 @@ test.each([
   expect(stdout).toMatch(/^unfinished/);
 });
 
-test('a model line is proposed only if a proof exists for it', async () => {
-  const chain = (n: number) => text(`n=${n} f=2 rounds=1`, '0'.repeat(n));
-  expect((await firstError('check - -n 4 -f 2', chain(4))).hint).toContain('write rounds=2');
+test('more rounds are proposed only if a proof exists for them', async () => {
+  const adviceFor = async (f: number) => {
+    const stdin = text(`n=4 f=${f} rounds=1`, ...PROOFS['one line'].slice(1));
+    return (await sameview('check - -r 2', { stdin })).stdout;
+  };
+  expect(await adviceFor(2)).toContain('write the proof for rounds=2');
 
-  const { hint } = await firstError('check - -n 3 -f 2', chain(3));
-  expect(hint).toMatch(/add --rounds 1 .*no chain can prove the bound/);
-  expect(hint).not.toContain('write rounds=2');
+  const advice = await adviceFor(1);
+  expect(advice).toMatch(/no chain can prove the bound.*use -r 1/);
+  expect(advice).not.toContain('write the proof');
 });
 
 test('the links of one instance are not called those of its statement', async () => {
@@ -147,5 +150,5 @@ test('--all explains an error in a chain from α^n once', async () => {
   const stdin = text('n=3 f=1', '111', '~ 111 p0@1-p1', '~ 111 p7@1', '~ 000');
   const { stdout } = await sameview('check - --claim bound --all', { stdin });
   expect(stdout.match(/there is no p7/g)).toHaveLength(1);
-  expect(stdout.match(/because of the error on line 5/g)).toHaveLength(2);
+  expect(stdout).toContain('rejected: 1 error');
 });

@@ -73,12 +73,31 @@ function resultOf(checked: CheckedChain): object {
   if (status !== 'rejected') {
     return { status, gaps: gaps.length, verdict: 'verdict' in checked && checked.verdict };
   }
-  // The words for the ends of a chain do depend on its direction.
-  const faults = explainFaults(checked.faulty, requirements, 'all').map((diagnostic) => {
-    const { code, at } = diagnostic;
-    return code === 'claim.start' || code === 'claim.end' ? { code, at } : diagnostic;
-  });
+  const faults = explainFaults(checked.faulty, requirements, 'all');
   return { status, gaps: gaps.length, ...checked.faulty, faults };
+}
+
+/** The part of a result that names no inputs. */
+function outlineOf(checked: CheckedChain): object {
+  const { status, requirements, gaps } = checked;
+  if (status !== 'rejected') {
+    return {
+      status,
+      gaps: gaps.length,
+      claim: checked.verdict?.claim,
+      links: checked.verdict?.links,
+    };
+  }
+  const faults = explainFaults(checked.faulty, requirements, 'all');
+  const places = faults.map(({ code, at }) => ({ code, at }));
+  return { status, gaps: gaps.length, ...checked.faulty, faults: places };
+}
+
+/** Swaps the inputs 0 and 1, which turns a chain from α^n into one from α^0. */
+function mirrored(line: string): string {
+  return line.replace(/(?<=^| )[01]{3}\b/, (inputs) =>
+    inputs.replace(/./g, (bit) => `${1 - +bit}`),
+  );
 }
 
 law(
@@ -91,7 +110,7 @@ law(
   ],
   { numRuns: draws(1600) },
 )(
-  'a finished chain from all 1 to all 0 is a proof, and nothing else depends on the direction',
+  'a finished chain from all 1 to all 0 is a proof, and any other is judged like its mirror image',
   async (model, spoiler, [requirements, allowsProof], mode, first) => {
     const lines = linesOf(backwardsSteps(model), first);
     const edited = spoiler ? spoiler[0](lines, 1 + (spoiler[1] % (lines.length - 1))) : lines;
@@ -103,10 +122,18 @@ law(
     if (premise(!spoiler && allowsProof)) {
       const verdict = { claim: 'bound', model, links: lines.length - 1 };
       expect(checked).toMatchObject({ status: 'proof', verdict });
-    } else {
+      return;
+    }
+
+    expect(checked.status).not.toBe('proof');
+    const asksForOtherChain =
+      requirements.claim === 'similar' || requirements.from || requirements.to;
+    if (asksForOtherChain || edited[0] !== '111') {
       const forwards = await checkChain(text, { ...options, isForwardsOnly: true });
       expect(resultOf(checked)).toEqual(resultOf(forwards));
-      expect(checked.status).not.toBe('proof');
+    } else {
+      const mirror = await checkChain(textOf(model, edited.map(mirrored), first), options);
+      expect(outlineOf(checked)).toEqual(outlineOf(mirror));
     }
   },
 );
@@ -141,31 +168,34 @@ test('statements that run backwards are verified for a range of sizes', async ()
 });
 
 test.each([
-  ['verify -', LINES.slice(0, 4), 'ends at 110 p2@1 on line 6, not at α^0 = 000'],
-  ['verify - --hints few', LINES.slice(0, 4), 'ends at 110 p2@1 on line 6'],
-  ['verify -', [...LINES.slice(0, 2), '≈ 000'], 'has a gap on line 5'],
-  ['check - --claim bound --allow-gaps', ['111', '≈ 000'], 'has a gap on line 4'],
-  ['verify -', [...LINES.slice(0, 2), '~ 000'], 'has an error on line 5: link 2'],
-  ['verify -', [...LINES.slice(0, 2), '~ 0?1'], 'has an error on line 5'],
-])(
-  '%s tells a chain from all 1 what it lacks, under the code for its start',
-  async (line, lines, words) => {
-    const { exit, stdout } = await sameview(line, { stdin: textOf(MODEL, lines) });
-    expect(exit).toBe(1);
-    expect(stdout).toContain(`<stdin>:3:1: claim.start: the chain from all 1 ${words}`);
-  },
-);
+  ['verify -', LINES.slice(0, 4), 1, '6:5: claim.end: the chain ends at 110 p2@1, not at 000'],
+  ['verify - --hints few', LINES.slice(0, 4), 1, '6:5: claim.end: the chain ends at 110 p2@1'],
+  ['verify -', [...LINES.slice(0, 2), '≈ 000'], 1, '5:1: claim.gap'],
+  ['verify -', [...LINES.slice(0, 2), '~ 000'], 1, '5:1: link.no-witness'],
+  ['verify -', [...LINES.slice(0, 2), '~ 0?1'], 2, '5:4: format.syntax'],
+])('%s does not blame a chain from all 1 for its start: %j', async (line, lines, status, error) => {
+  const { exit, stdout } = await sameview(line, { stdin: textOf(MODEL, lines) });
+  expect(exit).toBe(status);
+  expect(stdout).toContain(`<stdin>:${error}`);
+  expect(stdout).not.toContain('claim.start');
+});
 
-test('an unfinished chain from all 1 is told how to see what it lacks', async () => {
+test('a sketch from all 1 to all 0 passes if gaps are allowed', async () => {
+  const stdin = textOf(MODEL, ['111', '≈ 000']);
+  const { exit, stdout } = await sameview('check - --claim bound --allow-gaps', { stdin });
+  expect([exit, stdout]).toEqual([0, expect.stringMatching(/^sketch: /)]);
+});
+
+test('an unfinished chain from all 1 gets its open goals', async () => {
   const stdin = textOf(MODEL, LINES.slice(0, 4));
   const { stdout } = await sameview('verify - --json', { stdin });
-  expect(stdout).toMatch(/"hint": "to see what the chain lacks, run .*sameview check/);
+  expect(JSON.parse(stdout).files[0].next).toMatchObject({ isReversed: true, inputsLeft: [0, 1] });
 });
 
 test('--all never asks a chain from all 1 to end at all 1', async () => {
   const stdin = textOf(MODEL, LINES.slice(0, 4));
   const { stdout } = await sameview('check - --claim bound --all', { stdin });
-  expect(stdout).toContain('claim.end: the chain from all 1 ends at 110 p2@1');
+  expect(stdout).toContain('claim.end: the chain ends at 110 p2@1, not at 000');
   expect(stdout).not.toContain('α^3');
 });
 

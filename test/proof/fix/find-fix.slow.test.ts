@@ -131,7 +131,7 @@ test.each(['human', 'github', 'sarif', 'junit', 'json'])(
   async (reporter) => {
     const stdin = PROOFS.pieces.with(6, '100 p1@1 ~p1 110 p1@1').join('\n');
     const { exit, stdout } = await sameview(`check - --reporter ${reporter}`, { stdin });
-    expect(exit).toBe(2);
+    expect(exit).toBe(1);
     expect(stdout).toMatch(/link.witness-faulty.*100 p1@1 ~p0 110 p1@1/s);
     expect(stdout).not.toContain('are different executions');
   },

@@ -176,7 +176,7 @@ test.each([
   ['f=1 failures=message-loss', ['-n', '2'], { n: 2, f: 1, failures: 'message-loss' }],
 ])('the options complete the model %j', async (head, options, model) => {
   const { stdout } = await check(['-', '--json', ...options], `${head}\nα^0 ≈ α^n`);
-  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'sketch', model });
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unfinished', shortfalls: ['gap'], model });
 });
 
 test('names in --from and --to use the n of the model line, unless -n replaces it', async () => {
@@ -215,7 +215,7 @@ test('with several files or sizes, each verdict says what it is about', async ()
   const files = { 'a.chain': 'f=1\nα^0 ≈ α^n', 'b.chain': 'f=1\nα^0 ~ α_1^0', 'c.chain': 'f=1\n?' };
   const { stdout } = await sameview('check a.chain b.chain c.chain -n 3', { files });
   expect(stdout).toMatch(
-    /^unfinished: a\.chain: .*^unfinished: b\.chain: .*^could not read c\.chain/ms,
+    /^unfinished: a\.chain: .*^unfinished: b\.chain: .*^invalid: could not read c\.chain/ms,
   );
   const sizes = await sameview('check a.chain -n 2..3', { files });
   expect([sizes.exit, sizes.stdout]).toEqual([

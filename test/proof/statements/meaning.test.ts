@@ -77,7 +77,7 @@ describe('an ellipsis over a family', () => {
 
   test('states its links in a plain chain too', async () => {
     const { stdout } = await check('-n 5 -f 1 --json', 'α_0^0 ~ … ~ α_4^0 ~ β_4^0 ~ … ~ β_0^0');
-    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'accepted', links: 9 });
+    expect(JSON.parse(stdout)).toMatchObject({ shortfalls: ['ends'], links: 9 });
   });
 
   test('is a gap if two members are not linked, and a note names them', async () => {
@@ -97,8 +97,10 @@ describe('an ellipsis over a family', () => {
 describe('a ≈ that cannot be decided', () => {
   const model = 'n=7 f=3 rounds=4 failures=general-omission';
 
-  test('exits with 3 if the chain needs it', async () => {
-    expect((await check('', lines(model, 'α^0 ≈ α^n', 'α^i ~ α^i'))).exit).toBe(3);
+  test('exits with 3 if the chain needs it and gaps are allowed', async () => {
+    const text = lines(model, 'α^0 ≈ α^n', 'α^i ~ α^i');
+    expect((await check('--allow-gaps', text)).exit).toBe(3);
+    expect((await check('', text)).exit).toBe(1);
   });
 
   test('gets a note otherwise', async () => {

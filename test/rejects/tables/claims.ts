@@ -1,38 +1,38 @@
-import { type Case, HEADER, PAGE, rejected } from '../table.js';
+import { type Case, HEADER, PAGE, rejected, unfinished } from '../table.js';
 
 /** Chains that do not prove what they should. */
 export const CLAIMS: readonly Case[] = [
   // Claims that the chain does not reach
-  rejected('claim.start', '4:1', 'the chain runs from α^n to α^0', '--claim', 'bound')`
+  unfinished('claim.end', '4:1', 'a chain from α^n stops at its start', '--claim', 'bound')`
     ${PAGE}
     111
   `,
-  rejected('claim.start', '4:1', 'the first execution has a crash', '--claim', 'bound')`
+  unfinished('claim.start', '4:1', 'the first execution has a crash', '--claim', 'bound')`
     ${PAGE}
     000 p0@1-
     ~p1 000
   `,
-  rejected('claim.start', '2:1 #/executions/0', 'the first line was lost', '--claim', 'bound')`
+  unfinished('claim.start', '2:1 #/executions/0', 'the first line was lost', '--claim', 'bound')`
     ${HEADER},"executions":[
     {"inputs":"100"}
     ]}
   `,
-  rejected('claim.start', '2:1 #', 'the first line was lost', '--claim', 'bound')`
+  unfinished('claim.start', '2:1 #', 'the first line was lost', '--claim', 'bound')`
     ${HEADER}}
     {"inputs":"100"}
   `,
-  rejected('claim.end', '5:5', 'the chain is not finished', '--claim', 'bound')`
+  unfinished('claim.end', '5:5', 'the chain is not finished', '--claim', 'bound')`
     ${PAGE}
     000
     ~p1 000 p0@1-p2
   `,
-  rejected('claim.end', '4:1', 'the chain has only its start', '--claim', 'bound')`
+  unfinished('claim.end', '4:1', 'the chain has only its start', '--claim', 'bound')`
     ${PAGE}
     000
 
     # to be continued
   `,
-  rejected('claim.end', '6:5', 'the last failure is not undone', '--claim', 'bound')`
+  unfinished('claim.end', '6:5', 'the last failure is not undone', '--claim', 'bound')`
     sameview/chain 1
     n=2 f=2 rounds=1
 
@@ -40,13 +40,13 @@ export const CLAIMS: readonly Case[] = [
     ~p1 00 p0@1-
     ~p1 00 p0@1-
   `,
-  rejected('claim.end', '3:1 #/executions/1', 'the chain is not finished', '--claim', 'bound')`
+  unfinished('claim.end', '3:1 #/executions/1', 'the chain is not finished', '--claim', 'bound')`
     ${HEADER},"executions":[
     {"inputs":"000"},
     {"inputs":"000","crashes":[{"process":0,"round":1,"reaches":[1]}],"witness":1}
     ]}
   `,
-  rejected('claim.end', '3:1 #', 'the chain is not finished', '--claim', 'bound')`
+  unfinished('claim.end', '3:1 #', 'the chain is not finished', '--claim', 'bound')`
     ${HEADER}}
     {"inputs":"000"}
     {"inputs":"000","crashes":[{"process":0,"round":1,"reaches":[1]}],"witness":1}
@@ -119,13 +119,13 @@ export const CLAIMS: readonly Case[] = [
     ${HEADER}}
     {"inputs":"000"}
   `,
-  rejected('claim.start', '4:1', 'the chain starts at another execution', '--from', '0000')`
+  unfinished('claim.start', '4:1', 'the chain starts at another execution', '--from', '0000')`
     sameview/chain 1
     n=4 f=1 rounds=1
 
     1000 p0@1-p3
   `,
-  rejected('claim.end', '5:3', 'the chain stays where it starts', '--to', '1000 p0@1:p1')`
+  unfinished('claim.end', '5:3', 'the chain stays where it starts', '--to', '1000 p0@1:p1')`
     sameview/chain 1
     n=4 f=1 rounds=1
 

@@ -1,4 +1,4 @@
-import { accepted, type Case, invalid, rejected } from '../table.js';
+import { accepted, type Case, invalid, rejected, unfinished } from '../table.js';
 
 /** Other failures than crashes, other values than 0 and 1. */
 export const FAILURES: readonly Case[] = [
@@ -18,7 +18,7 @@ export const FAILURES: readonly Case[] = [
     ~p1 0000 p3?1-p0
     ~ 0000
   `,
-  rejected(
+  unfinished(
     'claim.end',
     '5:5',
     'a process in the last execution is faulty, though nothing is lost',
@@ -31,7 +31,7 @@ export const FAILURES: readonly Case[] = [
     000
     ~p1 000 p0!1-
   `,
-  rejected(
+  unfinished(
     'claim.start',
     '2:1 #/executions/0',
     'a process in the first execution is faulty, though nothing is lost',

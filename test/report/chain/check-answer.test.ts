@@ -18,7 +18,7 @@ test('an accepted chain has the same conclusion in the text, the JSON and the fi
   const verdict = checker.verdict();
   if (verdict.kind !== 'accepted') throw new Error('this chain holds');
   const report = provenAnswer('a.chain', verdict);
-  const conclusion = String(report.text?.({ style: PLAIN }))
+  const conclusion = String(report.text?.({ style: PLAIN, verdict: 'accepted' }))
     .replace('accepted: ', '')
     .trimEnd()
     .replace('\n', '. ');
@@ -32,7 +32,7 @@ test.each([
   [
     { kind: 'invalid', expected: 'a proof' },
     'invalid',
-    'could not read the input as a proof; nothing is proven',
+    'invalid: could not read the input as a proof; nothing is proven',
   ],
   [{ kind: 'incomplete' }, 'incomplete', 'incomplete: nothing is proven'],
   [{ kind: 'rejected', model: MODEL, links: 0 }, 'fails', 'rejected: link 1 is invalid'],
@@ -46,7 +46,9 @@ test.each([
   const report =
     found.kind === 'rejected' ? firstFaultAnswer(found, undefined) : faultAnswer(found);
   expect(report.outcome).toBe(outcome);
-  expect(report.text?.({ style: PLAIN })).toBe(`a.chain: link.no-witness: p2 differs\n${words}\n`);
+  expect(report.text?.({ style: PLAIN, verdict: result.kind })).toBe(
+    `a.chain: link.no-witness: p2 differs\n${words}\n`,
+  );
   expect(report.data).toMatchObject({ verdict: result.kind, diagnostics: [diagnostic] });
   expect(report.findings).toEqual([{ source: 'a.chain', diagnostic }]);
 });

@@ -57,5 +57,6 @@ function badgeOf({
   missing,
 }: ProgramOutput): [words: string, kind: string] {
   const words = exit === EXIT.bug ? 'This is a bug in sameview' : verdict;
-  return [capitalize(words), missing ? 'open' : (COLOURS[exit] ?? '')];
+  const isOpen = missing !== undefined || verdict === 'unfinished' || verdict === 'sketch';
+  return [capitalize(words), isOpen ? 'open' : (COLOURS[exit] ?? '')];
 }

@@ -64,7 +64,13 @@ export function errorVerdict({ source, error }: InputError): Answer {
   return {
     outcome,
     text: ({ style }) => `${renderDiagnostic(diagnostic, place, style)}\n`,
-    data: { verdict: outcome, verified: false, file: source, diagnostics: [diagnostic] },
+    data: {
+      verdict: outcome,
+      verified: false,
+      shortfalls: [],
+      file: source,
+      diagnostics: [diagnostic],
+    },
     findings: [{ source: place, diagnostic }],
   };
 }

@@ -10,7 +10,6 @@ import {
   WHOLE,
 } from '../../../proof/check/shard/shard.js';
 import { explainRejection } from '../../../proof/faults/explain-rejection.js';
-import type { CheckAnswer } from '../../../report/answer.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { PLAIN } from '../../../report/style.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
@@ -21,7 +20,8 @@ import type { Context } from '../../framework/host/context.js';
 import type { ResultFile } from '../../framework/host/files.js';
 import { version } from '../../framework/host/version.js';
 import { openFile } from '../../framework/input/input.js';
-import { generatedAnswer, MANY_LINKS } from '../generated-chain.js';
+import type { CheckerResult } from '../checker-answer.js';
+import { generatedResult, MANY_LINKS } from '../generated-chain.js';
 import { GeneratedLinks } from '../generated-links.js';
 import type { CheckerSettings, Saving } from '../request.js';
 import type { GeneratorRequirement } from '../requirement.js';
@@ -39,7 +39,7 @@ export async function checkGeneratedShard(
   requirement: GeneratorRequirement,
   settings: CheckerSettings,
   saving: Saving | undefined,
-): Promise<CheckAnswer> {
+): Promise<CheckerResult> {
   const chain = await generatedChain(context, requirement);
   context.assertApplicable('generated');
   const { strategy = 'textbook', shard = WHOLE } = requirement;
@@ -62,7 +62,7 @@ export async function checkGeneratedShard(
   const earlier =
     file && saving.resume ? await earlierProgress(context, file, origin, chain) : undefined;
   if (earlier?.kind === 'complete') {
-    return generatedAnswer(chain, earlier, requirement, settings);
+    return generatedResult(chain, earlier, requirement, settings);
   }
 
   const links = new GeneratedLinks(chain, stretch, earlier, async () =>
@@ -81,7 +81,7 @@ export async function checkGeneratedShard(
     const { message } = explainRejection(outcome, chain.model);
     await save({ kind: 'rejected', fault: { code: outcome.fault.code, message } });
   }
-  return generatedAnswer(chain, outcome, requirement, settings);
+  return generatedResult(chain, outcome, requirement, settings);
 }
 
 /**

@@ -3,7 +3,7 @@ import { formatExecution } from '../../../model/notation/notation.js';
 import type { KeptStep } from '../../../proof/check/kept-steps.js';
 import { ProofLevel } from '../../../proof/levels/level.js';
 import { contradictionAt } from '../../../proof/levels/level-words.js';
-import { figureStatusNote } from '../../../report/chain/status.js';
+import { proofStatus } from '../../../report/chain/status.js';
 import { fileStatements } from '../../../report/figure-content/statement-rows.js';
 import {
   isGeneratedComment,
@@ -37,7 +37,7 @@ export async function readStructure(
     return { kind: 'faulty', file: proof.file, ...described };
   }
 
-  const { first, status } = described;
+  const { first } = described;
   const { chain, annotations } = annotatedChain(described, request);
   const hasContradiction = contradictionAt(new ProofLevel(chain), {}) !== undefined;
 
@@ -48,13 +48,13 @@ export async function readStructure(
     first,
     isGenerated: false,
     annotations: hasLemmas ? { ...annotations, hasOwnWitness: () => true } : annotations,
-    status: { name: status, note: figureStatusNote(status, { hasContradiction }) },
+    status: proofStatus(described, { hasContradiction }),
   });
 }
 
 /** Returns a file's chain with its author's names, and what else the file says about it. */
 export function annotatedChain(
-  described: DescribedChain,
+  described: Omit<DescribedChain, 'verdict'>,
   request: DrawRequest,
 ): { readonly chain: Chain; readonly annotations: Annotations } {
   const { chain, status, first, definitions } = described;
@@ -95,7 +95,7 @@ function ownWitnessTest(steps: readonly KeptStep[]): (execution: Execution) => b
   return (execution) => witnessed().has(formatExecution(execution));
 }
 
-function statementsOf(described: DescribedChain): DrawnStatements | undefined {
+function statementsOf(described: Omit<DescribedChain, 'verdict'>): DrawnStatements | undefined {
   const { chain, status, statements, gaps = [], first = 0 } = described;
   const whole = new ProofLevel(chain);
   const gapPositions = gaps.map(({ at }) => at);

@@ -1,7 +1,10 @@
 import type { CheckedChain } from '../../../proof/check/checked-chain.js';
+import { evidenceOf } from '../../../proof/check/evidence.js';
 import { type ReadExcerpt, readExcerpt } from '../../../proof/check/read-excerpt.js';
 import { falseStepOf } from '../../../proof/faults/false-step.js';
-import { figureStatusNote, placeOf } from '../../../report/chain/status.js';
+import { fileVerdict } from '../../../proof/verdict/file-verdict.js';
+import type { FinalVerdict } from '../../../proof/verdict/judge.js';
+import { type ProofStatus, placeOf, proofStatus } from '../../../report/chain/status.js';
 import { chainDecisions } from '../../../report/figure-content/chain-decisions.js';
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
 import { hides } from '../../../report/figure-content/hidden-parts.js';
@@ -11,6 +14,7 @@ import { GrowingBuffer } from '../../../support/input/bytes.js';
 import { type Input, openInput } from '../../../support/input/input.js';
 import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
 import type { MissingChain } from '../../chain/described-chain.js';
+import { fileGoal } from '../../check/goal.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { perform } from '../../framework/host/perform.js';
@@ -56,6 +60,9 @@ export async function readChainFile(
   assertSameProblem(model, request.input.question);
   await noteAmbiguousPlaces(context, request, extentUpTo(steps.at(-1)?.index ?? 0n, model));
 
+  const { reading } = proof.file.input;
+  const verdict = await fileVerdict(await evidenceOf(checked), reading, fileGoal(proof.options));
+
   // The decision before the excerpt would appear out of nowhere in a single execution or link.
   const isRow = (request.selection?.arrangement ?? 'strip') === 'strip';
   return {
@@ -65,7 +72,7 @@ export async function readChainFile(
     excerpt: isRow ? excerpt : { ...excerpt, forced: undefined },
     checked,
     generated: maySummarise(request) ? await generatedOriginal(context, checked) : undefined,
-    status: { name: checked.status, note: statusNoteFor(excerpt, checked, request) },
+    status: statusOf(excerpt, checked, verdict, request),
   };
 }
 
@@ -85,6 +92,7 @@ async function readSelection(
       },
       {
         requirements: modelRequirements(options),
+        goal: fileGoal(options),
         perform: (task, work) => perform(context, task, work),
       },
     );
@@ -146,14 +154,20 @@ async function explainError({
 }
 
 /** Says that a file is no finished proof, unless an invalid link in the figure shows that. */
-function statusNoteFor(excerpt: Excerpt, checked: CheckedChain, { style }: DrawRequest): string {
+function statusOf(
+  excerpt: Excerpt,
+  checked: CheckedChain,
+  verdict: FinalVerdict,
+  { style }: DrawRequest,
+): ProofStatus {
+  const { status } = checked;
   const isEvident =
-    checked.status === 'rejected' && !hides(style, 'contents') && brokenLink(excerpt) !== undefined;
+    status === 'rejected' && !hides(style, 'contents') && brokenLink(excerpt) !== undefined;
   if (isEvident) {
-    return '';
+    return { name: status, note: '' };
   }
 
   const hasContradiction =
-    checked.status === 'unfinished' && chainDecisions(excerpt, {}).contradiction !== undefined;
-  return figureStatusNote(checked.status, { hasContradiction, at: placeOf(checked) });
+    status === 'unfinished' && chainDecisions(excerpt, {}).contradiction !== undefined;
+  return proofStatus({ status, verdict }, { hasContradiction, at: placeOf(checked) });
 }

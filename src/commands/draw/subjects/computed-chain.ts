@@ -1,4 +1,4 @@
-import { statusNote } from '../../../report/chain/status.js';
+import { proofStatus } from '../../../report/chain/status.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { type GeneratorOptions, generatedChain } from '../../chain/generated-chain.js';
 import { usageError } from '../../framework/command-error.js';
@@ -40,13 +40,13 @@ export async function readLemmas(
     return { kind: 'faulty', file: proof.file, ...described };
   }
 
-  const { chain, first, status } = described;
+  const { chain, first } = described;
   return selectFrom(context, request, {
     chain,
     first,
     isGenerated: false,
     annotations: {},
-    status: { name: status, note: statusNote(status) },
+    status: proofStatus(described),
   });
 }
 

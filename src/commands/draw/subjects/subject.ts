@@ -1,5 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
 import type { CheckedChain } from '../../../proof/check/checked-chain.js';
+import type { ProofStatus } from '../../../report/chain/status.js';
 import type { LevelsOptions } from '../../../report/figure-content/table/levels-picture.js';
 import type { DrawnStatements } from '../../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
@@ -62,12 +63,6 @@ export interface FaultySubject extends MissingChain {
 /** A chain file or a proof with lemmas, and the model in which to read it. */
 export interface OpenProof extends ProofFile {
   readonly options: Partial<ModelOptions> & QuestionOptions;
-}
-
-interface ProofStatus {
-  readonly name: CheckedChain['status'];
-  /** Keeps a figure from passing for a finished proof. It is empty if that is not necessary. */
-  readonly note: string;
 }
 
 /** What is known about a chain beyond its links. */

@@ -24,6 +24,8 @@ export interface InputFile {
   /** Its path, quoted for the user's shell. */
   readonly quoted: string;
   readonly input: Input;
+  /** Whether it is an argument with neither a header nor a model line, which no file could be. */
+  readonly isFragment?: boolean;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { capitalize } from '../../../support/text/capitalize.js';
 import type { ChainSource } from '../../editable-text.js';
 import type { ErrorSubject } from '../../subject/subject.js';
 import { hintSentence, reasonSentence } from '../../views/rejection-words.js';
@@ -7,10 +8,11 @@ import { embeddedText } from './embedded.js';
 import { hasEditor, type Mode, modeLink } from './page-frame.js';
 
 /** Shows a file's error with its line, and offers the editor if the page has the file's text. */
-export function errorPage({ file, diagnostic }: ErrorSubject): Mode {
+export function errorPage({ file, diagnostic, verdict }: ErrorSubject): Mode {
   const { at, code, message, hint } = diagnostic;
   const source: Partial<ChainSource> = JSON.parse(embeddedText('source') || '{}');
   const line = at && source.text?.split(/\r\n?|\n/)[at.line - 1];
+  const word = capitalize(verdict ?? 'error');
   const hintText = hintSentence(hint);
 
   const element = h(
@@ -20,7 +22,7 @@ export function errorPage({ file, diagnostic }: ErrorSubject): Mode {
     h(
       'p',
       { class: 'gist' },
-      h('strong', { class: 'fault' }, at ? `Error at line ${at.line}.` : 'Error.'),
+      h('strong', { class: 'fault' }, at ? `${word} at line ${at.line}.` : `${word}.`),
       ' ',
       h('code', {}, code),
     ),

@@ -1,12 +1,14 @@
 import type { Accepted, Claim } from '../../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
+import { allPropose } from '../../../model/failures/omissions.js';
 import type { Explanation } from '../../../model/notation/explain-execution.js';
 import { briefExecution, formatExecution } from '../../../model/notation/notation.js';
 import { notProvable } from '../../../similarity/generate/provable.js';
 import type { Code } from '../../../support/input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import { explainClaimFault } from '../../faults/explain-rejection.js';
+import type { Lack } from '../../faults/faults.js';
 import { areOppositeEnds, mayProveBackwards } from '../../requirements/backwards-proof.js';
 import { claimOf } from '../../requirements/requirements.js';
 import { type FiledShard, findInconsistentShard } from './inconsistent-shard.js';
@@ -36,7 +38,15 @@ export interface Merged extends AcceptedLong {
 export type MergeResult = Merged | Unmerged | Incomplete;
 
 type Unmerged = Problem &
-  ({ readonly kind: 'invalid' } | { readonly kind: 'rejected'; readonly model: Model });
+  (
+    | { readonly kind: 'invalid' }
+    | {
+        readonly kind: 'rejected';
+        readonly model: Model;
+        /** Set if nothing in the chain is known to be false, and it only lacks this. */
+        readonly lack?: Lack;
+      }
+  );
 
 /**
  * The `missing` shards must be checked or completed first. `like` is a result for the same chain.
@@ -68,6 +78,7 @@ export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult
   if (inconsistent) return { kind: 'invalid', ...inconsistent };
   return (
     findRejected(sorted) ??
+    findShardWithGap(sorted) ??
     findGap(sorted) ??
     findUnfinished(sorted) ??
     finalVerdict(first.result.model, sorted, claim)
@@ -83,7 +94,7 @@ const NO_RESULTS: Diagnostic = {
 function findRejected(sorted: readonly FiledShard[]): MergeResult | undefined {
   for (const filed of sorted) {
     const { outcome, shard } = filed.result;
-    if (outcome.kind !== 'rejected') continue;
+    if (outcome.kind !== 'rejected' || outcome.fault.code === 'claim.gap') continue;
     const { code, message: reason } = outcome.fault;
     const message = `shard ${formatShard(shard)} was rejected: ${code}: ${reason}`;
     return rejectedAt(filed, 'fault', 'merge.rejected', { message });
@@ -91,13 +102,34 @@ function findRejected(sorted: readonly FiledShard[]): MergeResult | undefined {
   return undefined;
 }
 
+/** A shard is saved with this fault only if the rest of it is valid. */
+function findShardWithGap(sorted: readonly FiledShard[]): MergeResult | undefined {
+  for (const filed of sorted) {
+    const { outcome, shard } = filed.result;
+    if (outcome.kind !== 'rejected') continue;
+    const message = `shard ${formatShard(shard)} has a gap: ${outcome.fault.message}`;
+    return rejectedAt(filed, 'fault', 'claim.gap', { message });
+  }
+  return undefined;
+}
+
+/** The codes that say what a chain lacks, and not that something in it is false. */
+const LACKS: Partial<Record<Code, Lack>> = {
+  'claim.gap': 'gap',
+  'merge.gap': 'gap',
+  'claim.start': 'ends',
+  'claim.end': 'ends',
+};
+
 function rejectedAt(
   { file, at, result: { model } }: FiledShard,
   field: string,
   code: Code,
   explanation: Explanation,
 ): MergeResult {
-  return { kind: 'rejected', file, diagnostic: { code, at: at(field), ...explanation }, model };
+  const diagnostic = { code, at: at(field), ...explanation };
+  const lack = LACKS[code];
+  return { kind: 'rejected', file, diagnostic, model, ...(lack && { lack }) };
 }
 
 /** Finds a shard that does not start where the previous one ends. */
@@ -164,6 +196,11 @@ function finalVerdict(
   const provesBackwards =
     mayProveBackwards(model, start, { claim }) && areOppositeEnds(model, start, end);
   const proven = provesBackwards ? 'bound' : claimOf(model, start, end);
+  if (claim === 'bound' && proven !== 'bound' && mayProveBackwards(model, start, { claim })) {
+    const wanted = briefExecution(allPropose(model.n, 0));
+    const message = `the chain ends at ${briefExecution(end)}, not at ${wanted}`;
+    return rejectedAt(sorted.at(-1)!, 'end', 'claim.end', { message });
+  }
   if (claim === 'bound' && proven !== 'bound')
     return isUnanimous(start, 0)
       ? rejectedAt(sorted.at(-1)!, 'end', 'claim.end', explainClaimFault('claim.end', end, model))

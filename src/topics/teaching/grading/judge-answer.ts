@@ -1,6 +1,8 @@
 import { checkChain } from '../../../proof/check/check-chain.js';
 import type { CheckedChain } from '../../../proof/check/checked-chain.js';
-import { type ChainRequirements, claimOf } from '../../../proof/requirements/requirements.js';
+import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
+import { type ChainEvidence, chainEvidence } from '../../../proof/verdict/evidence.js';
+import { judge } from '../../../proof/verdict/judge.js';
 import { needsStandardValidity } from '../../../report/chain/conclusion.js';
 import { openInput } from '../../../support/input/input.js';
 import type { Reading } from '../../../support/input/reading.js';
@@ -30,7 +32,7 @@ export async function judgeAnswer(
   if (judged.status !== 'rejected' || requirements.claim !== 'bound' || requirements.problem)
     return judged;
   const result = await checkAnswer(answer, reading, { ...requirements, claim: 'similar' }, false);
-  return 'verdict' in result && needsStandardValidity(result.verdict)
+  return result.status === 'unfinished' && needsStandardValidity(result.verdict)
     ? { status: 'standard-validity' }
     : judged;
 }
@@ -46,19 +48,34 @@ export async function judgeReversedAnswer(
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement | undefined> {
   const judged = await checkAnswer(answer, reading, { ...requirements, claim: 'similar' }, all);
-  if (!('verdict' in judged)) return judged;
+  if (judged.status === 'rejected' || judged.status === 'undecided') return judged;
   const { model, start, end } = judged.verdict;
-  if (claimOf(model, end, start) === 'bound') return judged;
-  return !requirements.problem &&
-    needsStandardValidity({ ...judged.verdict, start: end, end: start })
+  const reversed = { model, start: end, end: start };
+  if (isRight(reversed, requirements)) return judged;
+  return !requirements.problem && needsStandardValidity(reversed)
     ? { status: 'standard-validity' }
     : undefined;
+}
+
+/**
+ * Whether a valid chain proves what its part asks for. The part has chosen the rounds, and the
+ * checker has compared the ends with any that it names.
+ */
+function isRight(chain: Omit<ChainEvidence, 'kind'>, { claim }: ChainRequirements): boolean {
+  const goal = {
+    acceptsAnyEnds: claim !== 'bound',
+    rounds: chain.model.rounds,
+    allowsZeroRounds: true,
+  };
+  return judge(chainEvidence(chain), goal).word === 'accepted';
 }
 
 /** Gaps are rejected, so an answer is never a sketch. */
 export type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }> & {
   /** True if the chain was read with the required n instead of the one in its header. */
   readonly isResized?: true;
+  /** Whether the chain proves what the part asks for. */
+  readonly isRight: boolean;
 };
 
 /** The part chooses the problem and n, whichever ones the chain's header names. */
@@ -79,7 +96,8 @@ async function checkAnswer(
     const input = await openInput(withPauses(answer.bytes, answer.pause), reading);
     const checked = await checkChain(input, { ...options, processes });
     if (checked.status === 'sketch') throw new Error('a gap was not rejected');
-    return checked;
+    const isValid = checked.status === 'proof' || checked.status === 'unfinished';
+    return { ...checked, isRight: isValid && isRight(checked.verdict, requirements) };
   };
   const n = requirements.model?.n;
   const asWritten = await check();

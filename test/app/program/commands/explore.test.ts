@@ -63,9 +63,9 @@ describe('explore', () => {
 
   slowTest('the page holds only part of a very long chain, and says which part', async () => {
     const chain = `${START}${'~p1 000 p0@1-p2\n~p1 000\n'.repeat(10_010)}`;
-    const accepted = await subject('explore -', chain);
-    expect(accepted).toMatchObject({ from: 0, total: 20_021, verdict: { kind: 'accepted' } });
-    expect(accepted.executions.length).toBe(20_000);
+    const valid = await subject('explore -', chain);
+    expect(valid).toMatchObject({ from: 0, total: 20_021, verdict: { kind: 'unfinished' } });
+    expect(valid.executions.length).toBe(20_000);
     const { from, total, executions, verdict } = await subject('explore -', `${chain}~p1 111`);
     expect([from, total, executions.at(-1)]).toEqual([22, 20_022, '111']);
     expect(verdict).toMatchObject({ kind: 'rejected', code: 'link.view-differs', link: 20_021 });

@@ -213,7 +213,7 @@ test('a link with a truncated text says only that', async () => {
 
 test.each([
   ['Rejected', `${START}~p2 000 p0@1-p3\n# </script> é\n~p1 100 p0@1\n`, ''],
-  ['Sketch', `${START}≈ α^3\n`, ''],
+  ['Unfinished', `${START}≈ α^3\n`, ''],
   ['Valid so far', START.replace('p1 000 p0@1-p2', 'p2 000 p1@1-p3'), ' --first 1'],
 ])(
   'the editor holds and saves the whole source of a chain that is "%s"',

@@ -7,6 +7,7 @@ const chromium = sharedChromium();
 
 const SMALL_PHONE = { viewport: { width: 375, height: 667 }, hasTouch: true };
 const HEADER = 'sameview/chain 1\nn=4 f=2\n';
+const ONE_CRASH = 'α^i ~ α_1^i ~ α_2^i ~ β_2^i ~ β_1^i ~ α^{i+1}';
 const REJECTED = `${HEADER}0000\n~ 0000 p0@2-p3\n~ 0000 p0@2:p1\n~ 0000 p0@2\n~p1 1000 p0@2\n`;
 const LEMMAS =
   'sameview/proof 1\nn=4 f=2\ntheorem:\n  for each other p, lowest first:\n    p proposes 1\n';
@@ -33,11 +34,12 @@ async function visibleLines({ page }: Visit): Promise<number> {
 
 test.each([
   ['an unfinished chain', `${HEADER}0000\n~p1 0000 p0@2-p3\n`, 'Valid so far'],
-  ['a sketch', `${HEADER}0000\n≈ 1111\n`, 'Sketch'],
-  ['a finished proof', 'sameview/chain 1\nn=3 f=0\n000 ~ 100 ~ 110 ~ 111\n', 'Accepted'],
+  ['a sketch', `${HEADER}0000\n≈ 1111\n`, 'Unfinished'],
+  ['a finished proof', `sameview/chain 1\nn=3 f=1\n${ONE_CRASH}\n`, 'Accepted'],
+  ['a proof for f=0', 'sameview/chain 1\nn=3 f=0\n000 ~ 100 ~ 110 ~ 111\n', 'Unfinished'],
   ['a rejected chain', REJECTED, 'Rejected'],
   ['a false statement', `${HEADER}α^i ~ α^{i+1}\n`, 'Rejected'],
-  ['a syntax error', `${HEADER}0000\n~p1 0000 p0@@\n`, 'Error'],
+  ['a syntax error', `${HEADER}0000\n~p1 0000 p0@@\n`, 'Invalid'],
   ['a rejected proof with lemmas', LEMMAS, 'Rejected'],
 ])('%s keeps five lines of text on a small phone', async (_name, text, status) => {
   const visit = await editing(text, status);

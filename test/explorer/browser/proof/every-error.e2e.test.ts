@@ -16,9 +16,6 @@ const EXAMPLES = PAGES.flatMap(sectionsOf).flatMap(({ code, text }) =>
     .map(([, , , diff = '']) => [code, sideOf(diff, '-')] as const),
 );
 
-/** A page judges its one chain for the rounds that it states, whereas `check` requires more. */
-const ONLY_FOR_CHECK = ['claim.few-rounds', 'claim.skipped'];
-
 async function visitPageOf(stdin: string, options: object = PHONE): Promise<Visit> {
   const { stdout } = await sameview('explore -', { stdin });
   const visit = await chromium.visit(chromium.save(stdout), options);
@@ -47,20 +44,24 @@ test.each<readonly [string, string]>([
   ...EXAMPLES,
   ['a witness that does not exist', `${HEADER}000\n~p3 000 p0@1-p2\n`],
   ['an empty file', ''],
-])('the page for %s has its verdict and Edit on the first screen', async (code, chain) => {
+])('for %s, the page and its editor have the verdict of check', async (_, chain) => {
   const visit = await visitPageOf(chain);
-  const { exit } = await sameview('check -', { stdin: chain });
-  const verdict = await firstScreen(visit, '.gist .fault, .verdict strong');
-  // Some examples are only wrong for a command with certain options.
-  const isAccepted = exit === 0 || ONLY_FOR_CHECK.includes(code);
-  expect(verdict).toMatch(isAccepted ? /^accepted/ : /Rejected|Error|unfinished|sketch/);
-  if (exit === 2) expect(verdict).toMatch(/Rejected|Error/);
+  const { stdout } = await sameview('check - --json', { stdin: chain });
+  const { verdict, shortfalls = [] } = JSON.parse(stdout);
+
+  const shown = await firstScreen(visit, '.gist .fault, .verdict strong');
+  expect(/\w+/.exec(shown)?.[0].toLowerCase()).toBe(verdict);
   expect(await firstScreen(visit, '[href="#edit"]')).toBe('Edit');
+
+  await visit.click('Edit', 'link');
+  const status = await visit.page.locator('.answer .verdict').textContent();
+  const words = shortfalls.join() === 'ends' ? [verdict, 'valid so far'] : [verdict];
+  expect(words).toContain(status?.toLowerCase());
 });
 
 test('the page for a syntax error opens the editor at that error', async () => {
   const visit = await visitPageOf(`${HEADER}000\n~p1 000 p0@@1\n`);
-  expect(await visit.text('main')).toMatch(/Error at line 5.*~p1 000 p0@@1/);
+  expect(await visit.text('main')).toMatch(/Invalid at line 5.*~p1 000 p0@@1/);
   expect(await visit.violations()).toEqual([]);
   await visit.click('Edit', 'link');
   await visit.page.locator('.remarks').getByText('round number').waitFor();

@@ -67,7 +67,8 @@ async function pageOfProof(
   );
   const { subject } = page;
   if (subject.kind === 'ring' || subject.kind === 'run') context.assertApplicable('otherPage');
-  else if (options.terminal && subject.kind !== 'error') {
+  else if (options.terminal) {
+    if (subject.kind === 'error') return withVerdictLine(outcomeOf(page, true), subject.verdict);
     const { exploreInTerminal } = await import('../../../../commands/explore/terminal.js');
     return {
       ...outcomeOf(page, file !== undefined),
@@ -75,6 +76,12 @@ async function pageOfProof(
     };
   }
   return answerWith(context, page, file !== undefined);
+}
+
+/** Ends the error of a proof that the terminal cannot show with its verdict. */
+function withVerdictLine(failure: Answer, verdict: string | undefined): Answer {
+  const line = verdict ? `${verdict}: there is no chain to show\n` : '';
+  return { ...failure, stderr: (screen) => `${failure.stderr?.(screen)}${line}` };
 }
 
 async function answerWith(context: Context, page: ProofPage, isOfFile: boolean): Promise<Answer> {

@@ -1,8 +1,8 @@
 import { editedLines } from '../../support/input/fix.js';
-import { checkAgain } from '../check/check-again.js';
-import type { CheckedSource, RejectedChain } from '../check/checked-chain.js';
-import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
-import { linesIn } from '../fix/draft.js';
+import { type ChainFault, codeOf, type FaultyChain, positionOf } from '../faults/faults.js';
+import { checkAgain } from './check-again.js';
+import type { CheckedSource, RejectedChain } from './checked-chain.js';
+import { linesIn } from './draft-lines.js';
 
 // A piece is a part of a chain that no ~ or ≈ joins to the rest.
 
@@ -10,7 +10,16 @@ import { linesIn } from '../fix/draft.js';
  * Reads a chain whose pieces do not join as separate statements, which finds their first false
  * link, or else the missing one. Undefined for any other error, and if the lines only lack their ~.
  */
-export async function asPieces({
+export function asPieces(checked: RejectedChain): Promise<RejectedChain | undefined> {
+  const pieces = CHECKED_PIECES.get(checked.faulty) ?? checkPieces(checked);
+  CHECKED_PIECES.set(checked.faulty, pieces);
+  return pieces;
+}
+
+/** The verdict and the diagnosis both ask about the pieces of the same chain. */
+const CHECKED_PIECES = new WeakMap<FaultyChain, Promise<RejectedChain | undefined>>();
+
+async function checkPieces({
   source,
   faulty,
   requirements,
@@ -20,6 +29,7 @@ export async function asPieces({
   const checked = await checkAgain(source, {
     asStatements: true,
     gaps: 'reject',
+    goal: source.goal,
     requirements: { ...source.options.requirements, claim },
   });
   if (checked.status !== 'rejected') return undefined;
