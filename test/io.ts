@@ -7,6 +7,7 @@ import type { Io } from '../src/app/cli/io.js';
 export interface World {
   readonly stdin?: string | Uint8Array | AsyncIterable<Uint8Array>;
   readonly peekStdin?: Io['peekStdin'];
+  readonly hasWaitingInput?: Io['hasWaitingInput'];
   readonly stdoutIsTerminal?: boolean;
   readonly stderrIsTerminal?: boolean;
   readonly env?: Readonly<Record<string, string>>;
@@ -32,6 +33,7 @@ export function testIo(world: World = {}): TestIo {
     stdin: bytesOf(world.stdin ?? ''),
     stdinIsTerminal: false,
     peekStdin: world.peekStdin,
+    hasWaitingInput: world.hasWaitingInput,
     stdout: output('stdout', world.stdoutIsTerminal),
     stderr: output('stderr', world.stderrIsTerminal),
     env: world.env ?? {},

@@ -6,5 +6,5 @@ set -euo pipefail
 n=$1 f=$2 k=$3 out=${4:-shards-$1-$2-$3}
 
 mkdir -p "$out"
-seq "$k" | parallel --halt soon,fail=1 "sameview check -n $n -f $f --shard {}/$k --resume --result '$out'/{}.json </dev/null >/dev/null"
+seq "$k" | parallel --halt soon,fail=1 "sameview check -n $n -f $f --strategy textbook --shard {}/$k --resume --result '$out'/{}.json </dev/null >/dev/null"
 sameview merge "$out"

@@ -9,4 +9,4 @@
 #SBATCH --requeue
 #SBATCH --open-mode=append
 #SBATCH --output=sameview-%A-%a.log
-exec sameview check -n "$1" -f "$2" --shard "$SLURM_ARRAY_TASK_ID/$3" --resume --result "$4/$SLURM_ARRAY_TASK_ID.json"
+exec sameview check -n "$1" -f "$2" --strategy textbook --shard "$SLURM_ARRAY_TASK_ID/$3" --resume --result "$4/$SLURM_ARRAY_TASK_ID.json"

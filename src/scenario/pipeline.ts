@@ -40,8 +40,6 @@ export interface CommandReport {
   readonly failure?: Diagnostic | undefined;
   /** What a valid chain shows, if that is less than the bound. */
   readonly shortfall?: string | undefined;
-  /** Says which sizes of a range were left out. */
-  readonly omission?: string | undefined;
   /** The first error in an input. */
   readonly cause?: { readonly source: string; readonly diagnostic: Diagnostic } | undefined;
   /** The values of the arguments and options that are declared as paths. */

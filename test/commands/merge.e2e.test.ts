@@ -173,7 +173,7 @@ describe('merge', () => {
     const { exit, stdout } = await sameview(`merge ${folder}`);
     expect(exit).toBe(3);
     expect(stdout).toContain('merge.missing: no result for shard 1,3-4 of 5');
-    expect(stdout).toContain('sameview check -n 4 -f 2 --shard I/5 --resume');
+    expect(stdout).toContain('sameview check -n 4 -f 2 --strategy textbook --shard I/5 --resume');
     expect(stdout).toContain('--array=1,3-4');
     expect(stdout).toContain('incomplete: nothing is proven');
     expect(await sameview(`merge --missing ${folder}`)).toEqual({
@@ -412,7 +412,9 @@ test('merge rejects results of different models, and names missing shards', asyn
   await check(3, 1);
   const { exit, stdout } = await sameview(`merge ${folder}`);
   expect(exit).toBe(3);
-  expect(stdout).toContain('check -n 4 -f 2 --failures send-omission --values 3 --shard I/2');
+  expect(stdout).toContain(
+    'check -n 4 -f 2 --failures send-omission --values 3 --strategy textbook --shard I/2',
+  );
   await check(4, 2);
   expect(await sameview(`merge ${folder}`)).toMatchObject({
     exit: 2,

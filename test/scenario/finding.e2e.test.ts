@@ -149,7 +149,7 @@ describe('a bundled group', () => {
     (path) => {
       write('elsewhere/scenario.json', MINIMAL);
       write(path, { ...DECLARED, expect: { exit: 1 } });
-      expect(scenarios().stdout).toContain('1 of 1 scenario failed');
+      expect(scenarios().stdout).toContain('1 of 2 scenarios failed');
       expect(scenarios('--update').status).toBe(0);
     },
   );

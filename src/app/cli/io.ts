@@ -2,7 +2,7 @@ import { isatty } from 'node:tty';
 import type { System } from '../../commands/framework/host/context.js';
 import type { CommandHost } from '../../commands/framework/host/host.js';
 import { createInterruptHolder } from './interrupts.js';
-import { peekStdin, spaceForStdout } from './redirection.js';
+import { hasWaitingInput, peekStdin, spaceForStdout } from './redirection.js';
 
 export { Interrupted } from '../../commands/framework/host/context.js';
 
@@ -20,6 +20,7 @@ export interface Io {
   readonly stdin: AsyncIterable<Uint8Array>;
   readonly stdinIsTerminal: boolean;
   readonly peekStdin?: System['peekStdin'];
+  readonly hasWaitingInput?: System['hasWaitingInput'];
   readonly spaceForStdout?: CommandHost['spaceForStdout'];
   readonly stdout: Output;
   readonly stderr: Output;
@@ -57,6 +58,7 @@ export function nodeIo(): Io {
     stdin: standardInput(abort.signal),
     stdinIsTerminal: isatty(0),
     peekStdin,
+    hasWaitingInput,
     spaceForStdout,
     stdout: output(stdout, AbortSignal.any([abort.signal, closed.signal])),
     // Still open after Ctrl-C, to report how far the command got.

@@ -3,7 +3,7 @@ import { GENERATED } from '../../report/chain/check-answer.js';
 import type { Context } from '../framework/host/context.js';
 import type { OrByzantine } from '../model/model-of.js';
 import { type FoundProof, findProof } from '../proof/find-proof.js';
-import { withUnreadInputNote } from '../proof/standard-input.js';
+import { assertNoWaitingInput, withUnreadInputNote } from '../proof/standard-input.js';
 import { type CheckedProof, type CheckedProofs, checkOneSize } from './checkers.js';
 import {
   attemptEach,
@@ -13,7 +13,6 @@ import {
   withErrors,
 } from './inputs/input-errors.js';
 import { listInputs, type ProofInputs } from './inputs/list-inputs.js';
-import { CHECK_INPUTS } from './inputs/policy.js';
 import { withUnchecked } from './inputs/unchecked-files.js';
 import { type CheckOptions, type CheckRequest, requestOf } from './request.js';
 import type { Requirement } from './requirement.js';
@@ -29,7 +28,7 @@ export async function checkProofs(
   options: CheckOptions,
 ): Promise<CheckedProofs> {
   const request = requestOf(options);
-  const inputs = await listInputs(context, operands, CHECK_INPUTS);
+  const inputs = await listInputs(context, operands, { suggestsScenarios: true });
   return checkInputs(context, inputs, request);
 }
 
@@ -52,7 +51,14 @@ export async function checkInputs(
   if (firstError && answers.length + errors.length + skipped.length === 1) {
     throw firstError.error;
   }
-  const combined = combinedAnswer(context, answers, inputs, request);
+  const isGenerated = answers.some(({ reports }) => reports[0]?.file === GENERATED);
+  if (isGenerated && request.requirement.strategy === undefined) {
+    // A program may have been slow to write, so its socket is looked at once more.
+    await assertNoWaitingInput(context);
+  }
+
+  const verdicts = combinedAnswer(answers, inputs);
+  const combined = isGenerated ? withUnreadInputNote(verdicts, context) : verdicts;
   return withUnchecked(context, withInputNotes(withErrors(combined, errors), inputs), skipped);
 }
 
@@ -70,7 +76,7 @@ async function checkEach(
   { paths, errors, isGiven }: ProofInputs,
   request: CheckRequest,
 ): Promise<readonly (CheckedProofs | InputError)[]> {
-  const { requirement, range } = request;
+  const { requirement } = request;
   if (requirement.isForMerge) {
     // A saved result must be about everything that the user has named.
     if (errors.length > 0) {
@@ -79,9 +85,6 @@ async function checkEach(
     const { checkShard } = await import('./shard/check-shard.js');
     const answer = await checkShard(context, paths, request);
     return [{ ...answer, reports: [answer.data], judgements: [answer.judgement] }];
-  }
-  if (range?.omission) {
-    await context.note(`note: ${range.omission}\n`);
   }
 
   const check = async (path: string | undefined): Promise<CheckedProofs> => {
@@ -112,23 +115,18 @@ export async function checkProof(
 }
 
 function combinedAnswer(
-  context: Context,
   answers: readonly CheckedProofs[],
   { namesFiles }: ProofInputs,
-  { range }: CheckRequest,
 ): CheckedProofs {
   const reports = answers.flatMap((answer) => answer.reports);
   const judgements = answers.flatMap((answer) => answer.judgements);
-  const isGenerated = reports.some(({ file }) => file === GENERATED);
 
-  const combined: Answer = namesFiles ? listedAnswers(answers) : combineAnswers(answers);
-  const answer = isGenerated ? withUnreadInputNote(combined, context) : combined;
+  const answer: Answer = namesFiles ? listedAnswers(answers) : combineAnswers(answers);
   const verified = reports.every((report) => report.verified);
   return {
     ...answer,
     data: { ...answer.data, verified },
     reports,
     judgements,
-    omission: range?.omission,
   };
 }

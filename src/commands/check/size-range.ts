@@ -16,8 +16,6 @@ export interface CheckedRange {
   readonly sizes: readonly CheckedSize[];
   /** Whether each n was taken to be f+2, because there is no -n. */
   readonly impliesProcesses: boolean;
-  /** The sentence that says so if -n is too small for the end of the range of f. */
-  readonly omission: string | undefined;
 }
 
 type CountOrRange = number | SizeRange | undefined;
@@ -33,14 +31,14 @@ interface ResolvedSize {
 /** Two ranges may select at most as many sizes as one can. */
 const MAX_SIZES = MAX_PROCESSES;
 
-/** Interprets -n and -f. @throws CommandError if they select no size, or too many */
+/** Interprets -n and -f. @throws CommandError if they leave out an f, or select too many sizes */
 export function resolveSize(processes: CountOrRange, faulty: CountOrRange): ResolvedSize {
   if (typeof faulty === 'object') {
     return resolveFaultRange(processes, faulty);
   }
   if (typeof processes === 'object') {
     const sizes = sizesIn(processes).map((n) => ({ n }));
-    const range = { sizes, impliesProcesses: false, omission: undefined };
+    const range = { sizes, impliesProcesses: false };
     return { range, processes: processes.from, faulty };
   }
   return { range: undefined, processes, faulty };
@@ -61,6 +59,13 @@ function resolveFaultRange(processes: CountOrRange, faulty: SizeRange): Resolved
       'check each f by itself, or leave out -n to check n=f+2',
     );
   }
+  if (last.f < faulty.to) {
+    const rest = last.f > faulty.from ? `${faulty.from}..${last.f}` : `${last.f}`;
+    throw usageError(
+      `f=${last.f + 1} would not be checked, because a range of -f covers only n ≥ f+2`,
+      `use -f ${rest}, or leave out -n to check n=f+2`,
+    );
+  }
   if (sizes.length > MAX_SIZES) {
     throw usageError(
       `these ranges have ${sizes.length} sizes, but the limit is ${MAX_SIZES}`,
@@ -68,11 +73,7 @@ function resolveFaultRange(processes: CountOrRange, faulty: SizeRange): Resolved
     );
   }
 
-  const omission =
-    last.f < faulty.to
-      ? `f > ${last.f} is not checked, because a range of -f covers only n ≥ f+2`
-      : undefined;
-  const range = { sizes, impliesProcesses: processes === undefined, omission };
+  const range = { sizes, impliesProcesses: processes === undefined };
   return { range, processes: first.n, faulty: first.f };
 }
 

@@ -3,7 +3,6 @@ import { verifyAnswer } from '../../report/chain/verify-answer.js';
 import { optionNamed } from '../../support/input/command-aliases.js';
 import { attemptEach, errorVerdict, isInputError } from '../check/inputs/input-errors.js';
 import { listInputs } from '../check/inputs/list-inputs.js';
-import { VERIFY_INPUTS } from '../check/inputs/policy.js';
 import { withUnchecked } from '../check/inputs/unchecked-files.js';
 import { type CommandError, usageError } from '../framework/command-error.js';
 import { commandLine } from '../framework/command-line.js';
@@ -26,12 +25,7 @@ export async function verifyProofs(
   }
 
   const request = wholeBoundRequest(options);
-  const omission = request.range?.omission;
-  if (omission) {
-    await context.note(`note: ${omission}\n`);
-  }
-
-  const inputs = await listInputs(context, operands, VERIFY_INPUTS);
+  const inputs = await listInputs(context, operands, { suggestsScenarios: false });
   const task = { doing: 'checked', unit: 'files' };
   const attempts = await attemptEach(context, task, inputs.paths, (path) =>
     verifyProof(context, path, request),
@@ -40,7 +34,7 @@ export async function verifyProofs(
   const proofs = attempts.map((attempt) =>
     isInputError(attempt) ? errorVerdict(attempt) : attempt,
   );
-  const answer = { ...verifyAnswer(proofs, inputs.errors.map(errorVerdict), inputs), omission };
+  const answer = verifyAnswer(proofs, inputs.errors.map(errorVerdict), inputs);
   return withUnchecked(context, answer, inputs.skipped);
 }
 

@@ -37,7 +37,8 @@ slowTest(
 );
 
 test('shard results are saved, resumed and merged with in-memory files', async () => {
-  const shard = (i: number) => `check -n 3 -f 1 --shard ${i}/2 --resume --result out/${i}.json`;
+  const shard = (i: number) =>
+    `check -n 3 -f 1 --strategy textbook --shard ${i}/2 --resume --result out/${i}.json`;
   const line = `${shard(1)} | ${shard(2)} | ${shard(2)} | merge out/`;
   expect(await sameview(line, { files: {} })).toMatchObject({
     exit: 0,

@@ -68,12 +68,6 @@ test.each([
   expect(check()).toMatchObject({ status: 2, stdout: '', stderr });
 });
 
-test('check notes that it has not read the socket that Node connects to it', () => {
-  const words = [join(folder, 'bin/sameview.js'), 'check', '-n', '3', '-f', '1'];
-  const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', input: '000' });
-  expect([status, stderr]).toEqual([0, expect.stringContaining('standard input was not read')]);
-});
-
 test('if dist/ is missing, the launcher says how to build sameview', () => {
   rmSync(join(folder, 'dist'), { recursive: true });
   expect(check()).toMatchObject(NOT_BUILT);

@@ -64,7 +64,7 @@ slowTest('an instance numbers processes as the file does', async () => {
 test.each([
   ['-f 1..3', '3,1 4,2 5,3', 'each f from 1 to 3 and n=f+2'],
   ['-f 0..2 -n 5', '5,0 5,1 5,2', 'each f from 0 to 2 and n=5'],
-  ['-f 1..9 -n 2..4', '3,1 4,1 4,2', 'each f from 1 to 2 and each n ≥ f+2 from 3 to 4'],
+  ['-f 1..2 -n 2..4', '3,1 4,1 4,2', 'each f from 1 to 2 and each n ≥ f+2 from 3 to 4'],
 ])('check %s checks %s, with or without a file', async (options, sizes, claimed) => {
   for (const run of [(it: string) => check(PROOF, it), (it: string) => sameview(`check ${it}`)]) {
     const { files } = JSON.parse((await run(`${options} --json`)).stdout);
@@ -78,7 +78,7 @@ test.each([
   ['-f 3..5 -n 4', 2, 'no size in this range'],
   ['-f 1..90 -n 3..100', 2, 'the limit is 1000'],
   ['-f 1..2 --shard 1/2', 2, 'only one number'],
-  ['-f 1..5 -n 4', 0, 'f > 2 is not checked'],
+  ['-f 1..5 -n 4', 2, 'f=3 would not be checked'],
 ])('check %s says what it does not check', async (options, exit, message) => {
   expect(await check(PROOF, options)).toMatchObject({
     exit,

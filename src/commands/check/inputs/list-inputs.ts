@@ -1,9 +1,9 @@
 import type { SkippedFile } from '../../../report/skipped-files.js';
 import type { Context } from '../../framework/host/context.js';
 import { isFolder } from '../../framework/host/files.js';
+import type { FolderOptions } from './folder-proofs.js';
 import type { InputError } from './input-errors.js';
 import type { Listing } from './listing.js';
-import type { InputPolicy } from './policy.js';
 
 /** What the operands of `check` or `verify` stand for. */
 export interface ProofInputs {
@@ -28,7 +28,7 @@ export interface ProofInputs {
 export async function listInputs(
   context: Context,
   operands: readonly string[],
-  policy: InputPolicy,
+  options: FolderOptions,
 ): Promise<ProofInputs> {
   const [first] = operands;
   const isGiven = first !== undefined;
@@ -44,7 +44,7 @@ export async function listInputs(
   for (const operand of operands) {
     if (await isFolder(context.files, operand)) {
       const { listFolder } = await import('./folder-proofs.js');
-      listings.push(await listFolder(unwatched, operand, policy));
+      listings.push(await listFolder(unwatched, operand, options));
     } else {
       listings.push(await listOperand(context.files, operand));
     }

@@ -37,7 +37,7 @@ export async function accountFor(
   return identified.map((file) => ({ ...file, isBackup: backups.has(file.path) }));
 }
 
-/** Whether `verify` tries a file as a proof. It also reports a likely one that it cannot read. */
+/** Whether `check` and `verify` try a file as a proof, as they do a likely but unreadable one. */
 export function mayBeProof(file: FileAccount): boolean {
   const { path, kind } = file;
   if (kind === 'broken-link') {
@@ -53,7 +53,8 @@ export function doubtAbout(file: FileAccount): SkippedFile | undefined {
   return reason && { file: file.path, reason, holdsProof };
 }
 
-async function identify(
+/** Says what one file is, apart from whether it is a backup. */
+export async function identify(
   files: Files,
   { path, isDangling }: WalkedFile,
   depth: SearchDepth,

@@ -10,8 +10,8 @@ const write = writerIn(folder);
 const CHAIN = 'sameview/chain 1\nn=3 f=1\n000 ~ 000 p0@1-p2\n';
 
 posixTest('check FOLDER checks each proof once, outside hidden folders and packages', async () => {
-  const proofs = ['a.chain', 'b/c/D.PROOF'];
-  for (const path of [...proofs, '._a.chain', '.git/x.chain', 'b/node_modules/x.chain', 'x.txt'])
+  const proofs = ['a.chain', 'b/c/D.PROOF', 'x.txt'];
+  for (const path of [...proofs, '._a.chain', '.git/x.chain', 'b/node_modules/x.chain'])
     write(path, CHAIN);
   symlinkSync(folder, join(folder, 'b/loop'));
   const { stdout, stderr } = await sameview(['check', folder, '--reporter', 'json']);
@@ -24,7 +24,7 @@ posixTest('check FOLDER checks each proof once, outside hidden folders and packa
 test.each([
   ['a.chain', `# expect: rejected\n${CHAIN}`, 1, 'sameview scenarios'],
   ['a.json', '{ "format": "sameview/scenario", "version": 1 }', 2, 'sameview scenarios'],
-  ['a.txt', CHAIN, 2, 'there is no .chain or .proof file'],
+  ['a.txt', 'not a proof', 2, 'there is no proof in or below'],
 ])('check FOLDER with only %s says what to do', async (path, text, exit, words) => {
   write(path, text);
   expect(await sameview(['check', folder])).toMatchObject({
