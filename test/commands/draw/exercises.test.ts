@@ -79,6 +79,22 @@ test('a key admits other executions for a label, but not for a defined name', as
   expect(await drawn('-n 3 -f 1 --blank-executions 2 --solution')).not.toContain('also right');
 });
 
+test.each([
+  ['-n 4 -f 2 --strip 5..7 --blank-executions 6', true],
+  ['-n 4 -f 2 --strip 5..7 --blank-executions 7', true],
+  ["'000 p0@1-p2' '000 p0@1' '100 p0@1' '100 p0@1-p2' --blank-executions 1,2", true],
+  ["000 '000 p0@1-p2' '000 p0@1' --blank-executions 1", false],
+  ["000 000 '000 p0@1-p2' --blank-executions 1", false],
+  ['-n 4 -f 1 --strip 0..2 --blank-executions 1', false],
+])('the task and the key rule out a copy only if it could be right: %s', async (line, isSaid) => {
+  for (const format of ['text', 'svg'] as const) {
+    for (const solution of ['', '--solution']) {
+      const letters = lettersOf(await drawn(`${line} ${solution} --format ${format}`), format);
+      expect(letters.includes('neighbouringexecutiondoesnotcount')).toBe(isSaid);
+    }
+  }
+});
+
 /** The overlays of a deck with the aspect ratio 4:3. */
 async function slidesOf(line: string): Promise<readonly string[]> {
   const deck = await drawn(`${line} --format beamer --width 307pt`);

@@ -25,6 +25,6 @@ export function* exerciseTable(
 
   const table = yield* build(options);
   const definitions = [...(table.definitions ?? []), blankDefinitions(steps, excerpt, options)];
-  const task = taskOf(table.rows, excerpt.model, options);
+  const task = taskOf(table.rows, steps, excerpt, options);
   return withInstructions({ ...table, definitions }, { task });
 }

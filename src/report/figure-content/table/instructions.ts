@@ -3,21 +3,37 @@ import type { Model } from '../../../kernel/index.js';
 import { list } from '../../../support/text/list.js';
 import { hides } from '../hidden-parts.js';
 import type { NameScope } from '../step-titles.js';
-import { isDefinedName } from './blank-names.js';
-import type { PlannedStep, TableOptions } from './planned-row.js';
+import { type AskedStep, askedTitle, isOpenBlank, mustRuleOutCopies } from './copied-neighbour.js';
+import type { TableOptions } from './planned-row.js';
 
 /* What a figure with blanks tells students to do, and what its key tells the grader to accept. */
 
 const OTHER_WITNESSES = 'Any other witness of a link is also right.';
+const NO_COPIES = 'A copy of a neighbouring execution does not count';
 
 /** Says what students put into each kind of blank in these rows. */
-export function taskOf(rows: readonly TableRow[], model: Model, options: TableOptions): string {
+export function taskOf(
+  rows: readonly TableRow[],
+  steps: readonly AskedStep[],
+  scope: NameScope,
+  options: TableOptions,
+): string {
   const cells = rows.flatMap((row) => row.cells);
   const hasEmptyCells = cells.some(({ summary }) => summary === undefined);
   const inputs = options.values === false ? '' : 'write the inputs, and ';
   const executions =
     hasEmptyCells && `In each empty diagram, ${inputs}draw the messages and any failure.`;
-  return [executions, witnessTask(cells, model)].filter(Boolean).join(' ');
+  const tasks = [executions, copyRule(steps, scope, options), witnessTask(cells, scope.model)];
+  return tasks.filter(Boolean).join(' ');
+}
+
+/** Says that a blank must not repeat its neighbour, if that could otherwise be a right answer. */
+export function copyRule(
+  steps: readonly AskedStep[],
+  scope: NameScope,
+  options: TableOptions,
+): string | undefined {
+  return mustRuleOutCopies(steps, scope, options) ? `${NO_COPIES}.` : undefined;
 }
 
 function witnessTask(cells: readonly TableCell[], model: Model): string | undefined {
@@ -51,9 +67,6 @@ export function witnessMeaning({ problem }: Model): string {
   return `a process that ${role}, and has ${view} in both${until}`;
 }
 
-/** What the key of a question needs to know about one of its executions. */
-type AskedStep = Pick<PlannedStep, 'index' | 'name' | 'askedName' | 'decision'>;
-
 /** Says which other answers are right, for a key that names only one witness of each link. */
 export function otherAnswers(
   steps: readonly AskedStep[],
@@ -74,23 +87,24 @@ export function otherExecutions(
   scope: NameScope,
   options: TableOptions,
 ): string | undefined {
-  const titleOf = ({ name = '', askedName = name }: AskedStep): string => askedName;
   const blanks = steps.filter(({ index }) => options.blankIndices?.has(index));
-  const open = blanks.filter((step) => !isDefinedName(titleOf(step), scope));
+  const open = blanks.filter((step) => isOpenBlank(step, scope, options));
   if (open.length === 0 || hides(options, 'contents')) {
     return undefined;
   }
 
-  const titles = [...new Set(open.map(titleOf))];
+  const titles = [...new Set(open.map(askedTitle))];
   const which = open.length === blanks.length ? 'each blank execution' : list(titles);
   const usesValidity = open.some(
     ({ decision }) => decision?.reason === 'validity' || decision?.required !== undefined,
   );
   const validity = usesValidity ? ', and the argument from validity still applies' : '';
-  return (
-    `For ${which}, another execution in the model is also right if its links hold${validity}. ` +
-    'The witnesses next to it depend on that choice'
-  );
+  const sentences = [
+    `For ${which}, another execution in the model is also right if its links hold${validity}`,
+    'The witnesses next to it depend on that choice',
+    mustRuleOutCopies(steps, scope, options) && NO_COPIES,
+  ];
+  return sentences.filter(Boolean).join('. ');
 }
 
 /** Adds a task, or the words of a key, to a table and to its versions for slides and for text. */

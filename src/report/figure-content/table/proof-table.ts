@@ -51,7 +51,7 @@ export function proofTable(
   const blankWitnesses = options.blankWitnesses && !listsWitnesses;
   const instructions = options.solution
     ? { otherAnswers: otherAnswers(steps.map(titled), scope, { ...options, blankWitnesses }) }
-    : { task: taskOf(built, model, options) };
+    : { task: taskOf(built, steps.map(titled), scope, options) };
   const table = {
     ...words,
     lead: [...words.lead, ...nameDefinitions(scope, steps, names)],

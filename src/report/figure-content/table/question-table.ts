@@ -50,7 +50,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   ];
   const table: ChainTable = {
     ...shown,
-    ...questionWords(excerpt, question.rows, options),
+    ...questionWords(excerpt, steps, question.rows, options),
     definitions: [...(shown.definitions ?? []), blankDefinitions(steps, excerpt, options)],
     notes: question.notes,
     rowsWithin: rowsWithin && ((capacity) => completed(rowsWithin(capacity))),

@@ -7,7 +7,8 @@ import { itemAt } from '../../../support/collections/item-at.js';
 import { SKETCH_CAPTION } from '../../chain/status.js';
 import { supposition } from '../chain-decisions.js';
 import { isDefinedName } from './blank-names.js';
-import { witnessMeaning } from './instructions.js';
+import type { AskedStep } from './copied-neighbour.js';
+import { copyRule, witnessMeaning } from './instructions.js';
 import type { TableOptions } from './planned-row.js';
 
 /*
@@ -20,6 +21,7 @@ type QuestionWords = Pick<ChainTable, 'lead' | 'task' | 'caption' | 'otherAnswer
 /** Returns a question's setting, its task and its last sentence, and the first line of its key. */
 export function questionWords(
   excerpt: Excerpt,
+  steps: readonly AskedStep[],
   rows: readonly TableRow[],
   options: TableOptions,
 ): QuestionWords {
@@ -42,6 +44,7 @@ export function questionWords(
     blanks.length > 0 && `In each heavy frame, fill in ${contents}.`,
     // Unless its name says which execution a blank is, any that fits is right.
     hasLinks && hasOpenBlank && 'Choose executions whose links have a witness.',
+    copyRule(steps, excerpt, options),
     // Every question allows for a link without a witness, so the task does not give one away.
     hasBoxes && 'In each box, name one witness, or write “none”.',
   ];
