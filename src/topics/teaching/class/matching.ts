@@ -1,4 +1,6 @@
+import { once } from '../../../support/collections/lazy.js';
 import { type AuthorMatch, type Clue, labelMatcher, preferExact } from './label-match.js';
+import { withoutStrokes } from './strokes.js';
 import type { Student } from './student.js';
 import { StudentIndex, wordsOf } from './student-index.js';
 
@@ -18,6 +20,32 @@ export function matcherOf<S extends Student>(
   students: readonly S[],
   authors: readonly Student[] = [],
   title = '',
+): (author: Student) => RosterMatch<S> {
+  const matchAsSpelled = spellingMatcher(students, authors, title);
+  const plainMatcher = once(() =>
+    spellingMatcher(students.map(withPlainName), authors.map(withPlainName), title),
+  );
+
+  return (author) => {
+    const match = matchAsSpelled(author);
+    if (match.student !== undefined || match.candidates.length > 0) return match;
+
+    // Only a name that points to no one is tried without strokes, as in "Soren" for "Søren".
+    const { student, candidates, ...evidence } = plainMatcher()(withPlainName(author));
+    if (student === undefined || candidates.length > 1) return match;
+    return { ...evidence, student: student.original, candidates: [student.original], similar: [] };
+  };
+}
+
+function withPlainName<S extends Student>(original: S): Student & { readonly original: S } {
+  return { ...original, name: withoutStrokes(original.name), original };
+}
+
+/** Like `matcherOf`, but a letter with a stroke differs from the plain one. */
+function spellingMatcher<S extends Student>(
+  students: readonly S[],
+  authors: readonly Student[],
+  title: string,
 ): (author: Student) => RosterMatch<S> {
   const index = new StudentIndex(students);
   const matchLabel = labelMatcher(
