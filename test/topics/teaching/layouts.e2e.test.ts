@@ -164,7 +164,7 @@ test('--authors resolves ambiguous submissions, and --why lists the matches', as
   const { points, stdout } = await graded({ ...CLASSROOM, a }, `${WITH_ROSTER} --authors a --why`);
   expect(points).toMatchObject({ 'Al Ng': [0, 0], 'Jo Wu': [1, 1], 'Mo Li': [1, 1] });
   expect(stdout).toMatch(/Matched submissions:\n +Jo Wu +sheet-7-jw-1 +by authors file\n/);
-  expect(stdout).toContain('Line 5 of the authors file was skipped: "sheet-8" fits no submission.');
+  expect(stdout).toContain('Line 5 of a was skipped: "sheet-8" fits no submission.');
   expect((await graded(CLASSROOM, `${WITH_ROSTER} --why`)).stdout).toMatch(/sheet-7-jw +by login/);
 });
 

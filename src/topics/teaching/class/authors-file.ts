@@ -9,75 +9,106 @@ import { cellOf, rowFault, type SavedRow, type SavedTable } from './table.js';
 /** The instructor's decisions on who wrote a submission. Undefined means no one on the roster. */
 export type AuthorOverrides = ReadonlyMap<Submission, Student | undefined>;
 
-/** A table with the columns `submission` and `student`, whose students are on the roster. */
+/** A table with the columns `submission` and `student`. */
 export interface AuthorsFile {
   readonly kind: 'authors';
+  readonly path: string;
+  readonly separator: string;
+  readonly header: readonly string[];
+  readonly columns: { readonly submission: number; readonly student: number };
   readonly entries: readonly AuthorEntry[];
 }
 
-interface AuthorEntry {
+/** One decision on who wrote a submission. */
+export interface AuthorEntry {
+  readonly path: string;
   readonly row: SavedRow;
   readonly submission: string;
+  /** The author, as the instructor has written it. */
+  readonly author: string;
+  /** Undefined if the author is `NO_ONE`, or does not fit the roster. */
   readonly student: Student | undefined;
 }
 
-const NO_ONE = '-';
+export const AUTHORS_HEADER: readonly string[] = ['submission', 'student'];
+export const NO_ONE = '-';
 
+/** Reads the table at `path`, and looks its authors up on the roster. */
 export function authorsFileOf(
-  { rows: [header, ...rows] }: SavedTable,
+  path: string,
+  { separator, rows: [header, ...rows] }: SavedTable,
   roster: Roster,
 ): AuthorsFile | Invalid {
-  const [submission = -1, student = -1] = ['submission', 'student'].map((name) =>
+  const [submission = -1, student = -1] = AUTHORS_HEADER.map((name) =>
     header?.cells.findIndex((cell) => foldCase(cell.trim()) === name),
   );
-  if (submission < 0 || student < 0)
-    return rowFault(
-      header,
-      'a column is missing',
-      'start with the header row "submission,student"',
-    );
-  const find = finderOf(roster.students);
-  const entries: AuthorEntry[] = [];
-  for (const row of rows) {
-    const name = cellOf(row, student);
-    const found = find({ name, participant: undefined });
-    if (found === undefined && name !== NO_ONE)
-      return rowFault(
-        row,
-        `${quote(name)} does not identify exactly one student on the roster`,
-        `write a student number, a login or a full name, or ${NO_ONE} for no one`,
-      );
-    entries.push({ row, submission: cellOf(row, submission), student: found });
+  if (header === undefined || submission < 0 || student < 0) {
+    const hint = `start with the header row "${AUTHORS_HEADER.join()}"`;
+    return rowFault(header, 'a column is missing', hint);
   }
-  return { kind: 'authors', entries };
+
+  const find = finderOf(roster.students);
+  const entries = rows.map((row): AuthorEntry => {
+    const author = cellOf(row, student);
+    const found = find({ name: author, participant: undefined });
+    return { path, row, submission: cellOf(row, submission), author, student: found };
+  });
+  const columns = { submission, student };
+  return { kind: 'authors', path, separator, header: header.cells, columns, entries };
+}
+
+/** Rejects a file with an author who is not on the roster. */
+export function withKnownAuthors(file: AuthorsFile): AuthorsFile | Invalid {
+  const unknown = file.entries.find(hasUnknownAuthor);
+  if (unknown === undefined) {
+    return file;
+  }
+  const hint = `write a student number, a login or a full name, or ${NO_ONE} for no one`;
+  return rowFault(unknown.row, unknownAuthorText(unknown), hint);
 }
 
 /**
  * Finds each entry's submission by the name that the report shows, or else by a folder or file name
- * in its paths. An entry that fits no submission or several is skipped with a warning.
+ * in its paths. The first entry for a submission counts. Any other is skipped with a warning, and
+ * so is one that does not fit exactly one submission and one student.
  */
 export function authorOverridesFrom(
-  { entries }: AuthorsFile,
+  entries: readonly AuthorEntry[],
   submissions: readonly Submission[],
 ): { readonly settled: AuthorOverrides; readonly warnings: readonly string[] } {
   const byKey = indexOf(submissions);
   const settled = new Map<Submission, Student | undefined>();
   const warnings: string[] = [];
-  for (const { row, submission, student } of entries) {
+
+  for (const entry of entries) {
+    const { path, row, submission, student } = entry;
     const fits = ['name', 'path'].flatMap(
       (kind) => byKey.get(foldCase(`${kind} ${submission}`)) ?? [],
     );
     const [only] = fits.find(({ size }) => size === 1) ?? [];
-    const skip = (why: string): number =>
-      warnings.push(
-        `Line ${row.line} of the authors file was skipped: ${quote(submission)} ${why}.`,
-      );
-    if (only === undefined)
-      skip(`fits ${fits.length > 0 ? 'several submissions' : 'no submission'}`);
-    else if (settled.has(only)) skip('is listed twice');
-    else settled.set(only, student);
+    const skip = (reason: string): number =>
+      warnings.push(`Line ${row.line} of ${path} was skipped: ${reason}.`);
+
+    if (hasUnknownAuthor(entry)) {
+      skip(unknownAuthorText(entry));
+    } else if (only === undefined) {
+      const howMany = fits.length > 0 ? 'several submissions' : 'no submission';
+      skip(`${quote(submission)} fits ${howMany}`);
+    } else if (settled.has(only)) {
+      skip(`${quote(submission)} is listed twice`);
+    } else {
+      settled.set(only, student);
+    }
   }
   return { settled, warnings };
+}
+
+function hasUnknownAuthor({ author, student }: AuthorEntry): boolean {
+  return student === undefined && author !== NO_ONE;
+}
+
+function unknownAuthorText({ author }: AuthorEntry): string {
+  return `${quote(author)} does not identify exactly one student on the roster`;
 }
 
 function indexOf(submissions: readonly Submission[]): ReadonlyMap<string, ReadonlySet<Submission>> {

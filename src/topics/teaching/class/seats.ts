@@ -6,7 +6,7 @@ import {
   singleSubmission,
   submissionsIn,
 } from '../submissions/submission.js';
-import { type AuthorsFile, authorOverridesFrom } from './authors-file.js';
+import { type AuthorEntry, authorOverridesFrom } from './authors-file.js';
 import { readDownload } from './download.js';
 import type { Roster } from './roster.js';
 import { assignSubmissions, countRecognised, type Seat } from './seating.js';
@@ -19,7 +19,7 @@ export interface ClassFiles {
   /** True if all files are one student's. */
   readonly isSingle?: boolean | undefined;
   readonly roster?: Roster | undefined;
-  readonly authors?: AuthorsFile | undefined;
+  readonly authors?: readonly AuthorEntry[] | undefined;
 }
 
 /**
@@ -31,10 +31,10 @@ export async function seatsOf(
   title: string,
   parts: PartNames,
 ): Promise<{ readonly seats: readonly Seat[]; readonly warnings: readonly string[] }> {
-  const { roster, authors } = given;
+  const { roster, authors = [] } = given;
   const { submissions, warnings: found } = await submissionsOf(given, title, parts);
   if (roster === undefined) return { seats: submissions, warnings: found };
-  const { settled, warnings = [] } = authors ? authorOverridesFrom(authors, submissions) : {};
+  const { settled, warnings } = authorOverridesFrom(authors, submissions);
   const seats = assignSubmissions(submissions, roster, { settled, title });
   const advice = seats.some((it) => it.mayHaveMore)
     ? [seats.some((it) => it.isUnlisted) ? UNMATCHED : IN_TEAMS]

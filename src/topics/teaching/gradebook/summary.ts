@@ -14,7 +14,7 @@ import { sumOf } from '../points.js';
 
 /** The gradebook as machine-readable data. */
 export function gradebookData(book: Gradebook): object {
-  const { assignment, students, warnings } = book;
+  const { assignment, students, changes, warnings } = book;
   return {
     assignment: assignment.title,
     points: maxPoints(assignment),
@@ -31,6 +31,7 @@ export function gradebookData(book: Gradebook): object {
       submissions: it.grades.map(submissionData),
     })),
     summary: { ...summaryOf(book), openCauses: reviewGroups(book) },
+    changedGrades: changes,
     warnings,
   };
 }

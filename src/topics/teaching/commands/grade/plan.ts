@@ -4,6 +4,7 @@ import { type Files, unwritable } from '../../../../commands/framework/host/file
 import { type Gradebook, withGradeWarnings } from '../../grading/grade.js';
 import { type PlannedFeedback, planFeedback } from './feedback-files.js';
 import { planFilled } from './filled-gradebook.js';
+import type { ClassAuthors } from './load-authors.js';
 import type { GradeOptions } from './options.js';
 import type { PlannedTable } from './recorded-table.js';
 import { regrade, tablePaths } from './regrade.js';
@@ -17,6 +18,8 @@ export interface GradingPlan {
   /** The Moodle or Canvas export of `--gradebook`, filled in. */
   readonly filled: PlannedTable | undefined;
   readonly table: PlannedTable | undefined;
+  /** The saved decisions on authors, if this run adds to them. */
+  readonly authors: PlannedTable | undefined;
 }
 
 /**
@@ -26,6 +29,7 @@ export interface GradingPlan {
 export async function planGrading(
   context: Context,
   computed: Gradebook,
+  { update: authors }: ClassAuthors,
   options: GradeOptions,
 ): Promise<GradingPlan> {
   const { files } = context;
@@ -44,8 +48,8 @@ export async function planGrading(
   const warned = withGradeWarnings(regraded.book, feedback?.message, filled?.message);
   const table = await planTable(files, { ...regraded, book: warned }, paths);
 
-  assertDistinct(files, [options.feedback, filled?.path, table?.path]);
-  return { book: withGradeWarnings(warned, table?.message), feedback, filled, table };
+  assertDistinct(files, [options.feedback, filled?.path, table?.path, authors?.path]);
+  return { book: withGradeWarnings(warned, table?.message), feedback, filled, table, authors };
 }
 
 function assertDistinct({ directory }: Files, outputs: readonly (string | undefined)[]): void {
