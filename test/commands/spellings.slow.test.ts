@@ -8,7 +8,7 @@ import { once } from '../../src/support/collections/lazy.js';
 import { bytesOf } from '../../src/support/input/bytes.js';
 import { bundled } from '../../src/topics/algorithms/algorithm/bundled/bundled.js';
 import { readRun } from '../../src/topics/algorithms/page/place.js';
-import { readAssignment } from '../../src/topics/teaching/grading/read-assignment.js';
+import { readAssignment } from '../../src/topics/teaching/tasks/read-assignment.js';
 import { sameview } from '../app/cli/sameview.js';
 import { anyVariant, randomWalks } from '../arbitraries.js';
 import { law } from '../law.js';
@@ -71,11 +71,10 @@ const PLACES: Record<string, (text: string) => unknown> = {
   'generate --between': (it) => run(['generate', ...SIZE, '--between', '1000', it]),
   'explore --run': (it) =>
     run(['explore', '--algorithm', 'floodset', ...SIZE, '--run', it, '-o', '-']),
-  'an assignment': async (it) => ({
-    ...(await readAssignment([bytesOf(JSON.stringify(assignment(it)))])),
-    // These are kept as they were written.
-    fields: undefined,
-  }),
+  'an assignment': async (it) => {
+    const file = await readAssignment([bytesOf(JSON.stringify(assignment(it)))]);
+    return 'tasks' in file ? file.tasks.map((task) => task.kind === 'part' && task.part) : file;
+  },
   "an algorithm's page": (it) => readRun(it, MODEL, {}),
   expectCorrect: (it) =>
     expectCorrect(bundled.get('floodset')!, {

@@ -5,13 +5,13 @@ import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
 import { overview } from '../../src/draw/layout/overview.js';
 import { link, single } from '../../src/draw/model/picture.js';
 import { svg } from '../../src/draw/render/svg.js';
-import { textbook } from '../../src/similarity/generate/textbook.js';
+import { EXERCISES, type ExerciseName } from '../../src/topics/teaching/exercise-types.js';
 import { sheetFigure } from '../../src/topics/teaching/print/sheet-figure.js';
 import { en } from '../../src/topics/teaching/texts/en.js';
-import { EXERCISES, type ExerciseName, worksheet } from '../../src/topics/teaching/worksheet.js';
 import { sameview } from '../app/cli/sameview.js';
 import { launchBrowser } from '../browser.js';
 import { sampled } from '../law.js';
+import { worksheet } from '../topics/teaching/one-size.js';
 import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
 
 let browser: Browser | undefined;
@@ -112,7 +112,7 @@ test('no text leaves a worksheet’s figures, for 3 to 8 processes', async (cont
   const page = await open(context);
   const names = Object.keys(EXERCISES) as readonly ExerciseName[];
   for (const n of sampled([3, 4, 5, 6, 7, 8])) {
-    const { exercises } = worksheet(textbook({ n, f: 1, rounds: 1 }), n, { names });
+    const { exercises } = worksheet({ n, f: 1, rounds: 1 }, n, { names });
     for (const { title, picture: draw } of exercises)
       for (const picture of draw ? [draw(false), draw(true)] : []) {
         const faulty = await measured(page, sheetFigure(picture, en, 1).figure);

@@ -4,6 +4,7 @@ import type { Giveaway } from '../../src/topics/teaching/giveaways.js';
 import { cellsIn } from '../../src/topics/teaching/print/alternative-text.js';
 import { wholeForm } from '../../src/topics/teaching/print/sheet-text.js';
 import type { Worksheet } from '../../src/topics/teaching/worksheet.js';
+import { typesOf } from '../topics/teaching/one-size.js';
 
 /**
  * Finds giveaways by comparing the lines of the printed form and solution, for a model with one
@@ -16,15 +17,15 @@ export function printedGiveaways(
 ): readonly Giveaway[] {
   const forms = executionsInForms(sheet, false);
   const solutions = executionsInForms(sheet, true);
-  const shown = sheet.names.map((name, i) => {
+  const shown = typesOf(sheet).map((name, i) => {
     // The task of `next` describes its solution in words.
     if (name === 'next') return solutions[i]!;
     if (!['too-big', 'view', 'shorter'].includes(name)) return forms[i]!;
     return cellsIn(sheet.exercises[i]!.picture!(false)).map((it) => drawnExecution(it.diagram));
   });
   const asksFor = (i: number, execution: string): boolean => {
-    if (sheet.names[i] === 'next') return execution === solutions[i]![1];
-    if (sheet.names[i] === 'missing') return forms[i]!.every((it) => isSimilar(it, execution));
+    if (typesOf(sheet)[i] === 'next') return execution === solutions[i]![1];
+    if (typesOf(sheet)[i] === 'missing') return forms[i]!.every((it) => isSimilar(it, execution));
     return solutions[i]!.includes(execution) && !shown[i]!.includes(execution);
   };
   const asksAbout = (i: number, one: string, other: string): boolean =>
@@ -34,7 +35,9 @@ export function printedGiveaways(
       const isLeak = (line: string, at: number) =>
         asksFor(j, line) || (at > 0 && asksAbout(j, lines[at - 1]!, line));
       const showsEnds =
-        countsEnds && sheet.names[j] === 'continue' && forms[j]!.every((it) => lines.includes(it));
+        countsEnds &&
+        typesOf(sheet)[j] === 'continue' &&
+        forms[j]!.every((it) => lines.includes(it));
       return i !== j && (showsEnds || lines.some(isLeak))
         ? [{ shownIn: i + 1, askedIn: j + 1 }]
         : [];

@@ -17,6 +17,7 @@ import type { ProgramContext } from './context.js';
 export interface Answers {
   readonly main: CommandAnswer;
   readonly attachments: readonly CommandAnswer[];
+  readonly onWritten?: Reply['onWritten'];
 }
 
 /** A command that commander has parsed, and that is ready to run. */
@@ -45,7 +46,7 @@ export async function runAction(context: ProgramContext, action: ParsedAction): 
   for (const note of [...rules.ignoredOptionNotes(), ...withoutEffect]) {
     await context.note(note);
   }
-  return { main, attachments };
+  return { main, attachments, onWritten: reply.onWritten };
 }
 
 function attachmentsOf({ attachment }: Reply): readonly Reply[] {

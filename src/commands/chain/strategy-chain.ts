@@ -7,7 +7,7 @@ import { modelArguments } from '../model/model-of.js';
 import { type QuestionOptions, unanswered } from '../model/question.js';
 
 /** Builds a strategy's chain. @throws CommandError if the strategy has no chain in this model */
-export function chainFor(strategy: Strategy, model: Model): Chain {
+function chainFor(strategy: Strategy, model: Model): Chain {
   assertBuilt(strategy, model);
   return STRATEGIES[strategy](model);
 }

@@ -7,6 +7,8 @@ interface ProseSpan {
   readonly text: string;
   /** True for text that students type or find in files. It is set verbatim, in monospace. */
   readonly isCode: boolean;
+  /** True for the instructor's own words, which no format has escaped yet. */
+  readonly isTyped?: boolean;
 }
 
 /** A worksheet text. One that mentions processes or values is built from their names. */
@@ -29,6 +31,19 @@ export function prose(wording: Wording, names: Names = DEFAULT_NAMES): Prose {
     .split('`')
     .map((it, i) => ({ text: it.replaceAll(ESCAPED_BACKTICK, '`'), isCode: i % 2 === 1 }))
     .filter((it) => it.text !== '');
+}
+
+/** Code is short and in ASCII, because it is set verbatim and is never wrapped. */
+const TYPED_CODE = /`([ -_a-~]{1,60})`/;
+
+/** The instructor's own text as one paragraph. Only the backticks around code are markup. */
+export function typedProse(text: string): Prose {
+  return text
+    .replace(/\s+/g, ' ')
+    .trim()
+    .split(TYPED_CODE)
+    .map((fragment, i) => ({ text: fragment, isCode: i % 2 === 1, isTyped: true }))
+    .filter((span) => span.text !== '');
 }
 
 /** Escapes custom names for use in a text with markup. */

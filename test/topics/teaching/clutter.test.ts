@@ -116,7 +116,10 @@ async function grade(entries: [string, string][], days: number[], isSingle: bool
   const disk = new MemoryFiles([['in.zip', zipSync(Object.fromEntries(dated))]]);
   const files = await listSubmittedFiles(disk, 'in.zip');
   const reading = () => new Reading();
-  const work = gradeClass(ASSIGNMENT, { files, name: 'in', isSingle, reading, runTests });
+  const work = gradeClass(
+    { ...ASSIGNMENT, variants: [ASSIGNMENT.parts] },
+    { files, name: 'in', isSingle, reading, runTests },
+  );
   for (;;) {
     const step = await work.next();
     if (step.done) return step.value;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EXERCISE_NAMES } from '../../../src/topics/teaching/worksheet.js';
+import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { draws, law } from '../../law.js';
 import { graded } from './graded.js';
 

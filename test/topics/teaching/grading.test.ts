@@ -5,8 +5,8 @@ import {
   isCorrectAnswer,
   listQuestion,
 } from '../../../src/topics/teaching/exercise.js';
+import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { choicesIn } from '../../../src/topics/teaching/grading/mark-form.js';
-import { EXERCISE_NAMES } from '../../../src/topics/teaching/worksheet.js';
 import { draws, slowLaw } from '../../law.js';
 import { type FileTree, graded, HEAD, ONE, SHEET, TWO, WRONG } from './graded.js';
 

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import type { Item } from '../../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { layOutChain } from '../../../src/draw/table/table-figure.js';
-import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { DIFFICULTIES, type SheetPicture } from '../../../src/topics/teaching/exercise.js';
+import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { cellsIn } from '../../../src/topics/teaching/print/alternative-text.js';
 import { worded } from '../../../src/topics/teaching/prose.js';
-import { EXERCISE_NAMES, worksheet } from '../../../src/topics/teaching/worksheet.js';
 import { draws, law } from '../../law.js';
+import { typesOf, worksheet } from './one-size.js';
 
 /** Everything in a picture that draws the eye: emphasised items, bands, halos, = and ≠. */
 function highlights(picture: SheetPicture): readonly Item[] {
@@ -55,16 +55,16 @@ law(
   ],
   { numRuns: draws(100) },
 )('no question highlights or describes its answer', (name, model, difficulty, seed) => {
-  const { exercises } = worksheet(textbook(model), seed, { names: [name], difficulty });
+  const { exercises } = worksheet(model, seed, { names: [name], difficulty });
   for (const { picture } of exercises) if (picture) expectNoHints(picture(false), name);
 });
 
-const SHEET = worksheet(textbook(MODELS[1]!), 7, { names: EXERCISE_NAMES });
+const SHEET = worksheet(MODELS[1]!, 7, { names: EXERCISE_NAMES });
 
 test('every exercise type highlights the answer in the solution, not in the question', () => {
-  expect(SHEET.names).toEqual(EXERCISE_NAMES);
+  expect(typesOf(SHEET)).toEqual(EXERCISE_NAMES);
   for (const [i, { picture }] of SHEET.exercises.entries()) {
-    const name = SHEET.names[i]!;
+    const name = typesOf(SHEET)[i]!;
     if (picture === undefined) continue;
     expectNoHints(picture(false), name);
     // The answer to `rule` is a row of its table.
@@ -75,7 +75,7 @@ test('every exercise type highlights the answer in the solution, not in the ques
 test.each(['orphans', 'useless', 'view'] as const)(
   'the solution of %s highlights exactly what was asked for',
   (name) => {
-    const { picture, questions } = SHEET.exercises[SHEET.names.indexOf(name)]!;
+    const { picture, questions } = SHEET.exercises[typesOf(SHEET).indexOf(name)]!;
     const marked = cellsIn(picture!(true)).flatMap(({ diagram: { arrows, marks, rows } }) => [
       ...arrows.filter((it) => it.emphasis === 'changed').map((it) => it.label),
       ...marks

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { LANGUAGES } from '../../../src/topics/teaching/texts/languages.js';
-import { EXERCISE_NAMES } from '../../../src/topics/teaching/worksheet.js';
 import { rotated } from '../../law.js';
 import { graded } from './graded.js';
 

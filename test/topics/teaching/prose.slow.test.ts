@@ -1,17 +1,15 @@
 import { decodeHTML } from 'entities';
 import { describe, expect, test } from 'vitest';
 import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { html } from '../../../src/topics/teaching/print/html.js';
 import { latex } from '../../../src/topics/teaching/print/latex.js';
 import { markdown } from '../../../src/topics/teaching/print/markdown.js';
 import { moodle } from '../../../src/topics/teaching/print/moodle.js';
-import type { SheetStyle } from '../../../src/topics/teaching/print/sheet-text.js';
+import type { SheetStyle } from '../../../src/topics/teaching/print/sheet-style.js';
 import { LANGUAGES } from '../../../src/topics/teaching/texts/languages.js';
-import {
-  EXERCISE_NAMES,
-  type Worksheet,
-  worksheet,
-} from '../../../src/topics/teaching/worksheet.js';
+import type { Worksheet } from '../../../src/topics/teaching/worksheet.js';
+import { worksheet } from './one-size.js';
 
 const chain = textbook({ n: 3, f: 1, rounds: 1 });
 const names = EXERCISE_NAMES.filter((it) => it !== 'rule');
@@ -38,7 +36,7 @@ describe.each(Object.entries(FORMATS))('a worksheet in %s', (format, [write, cod
   };
 
   test.each(Object.values(LANGUAGES))('all file syntax in $language is monospace', (texts) => {
-    const sheet = worksheet(chain, 7, { names, texts });
+    const sheet = worksheet(chain.model, 7, { names, texts });
     const [asked, solved] = [printed(sheet, {}), printed(sheet, { isSolved: true })];
     const keywords = [texts.words.crash[0], texts.words.yes[0], 'no-op', '0-valent', '-'];
     expect(asked.typed).toEqual(
@@ -51,7 +49,7 @@ describe.each(Object.entries(FORMATS))('a worksheet in %s', (format, [write, cod
   });
 
   test('custom process names do not change or add inline code', () => {
-    const sheet = worksheet(chain, 7, { names: ['missing', 'next', 'useless'] });
+    const sheet = worksheet(chain.model, 7, { names: ['missing', 'next', 'useless'] });
     const typed = (naming?: SheetStyle['naming']) =>
       printed(sheet, { isSolved: true, naming }).typed.filter((it) => !/^p\d$/.test(it));
     expect(typed({ processes: ['`a', 'b`', 'c'] })).toEqual(typed());

@@ -5,21 +5,18 @@ import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { Random } from '../../../src/support/random.js';
 import { recover } from '../../../src/topics/rollback-recovery/recovery.js';
 import { DIFFICULTIES, type Difficulty } from '../../../src/topics/teaching/exercise.js';
+import { EXERCISE_NAMES, type ExerciseName } from '../../../src/topics/teaching/exercise-types.js';
 import { dominoRun } from '../../../src/topics/teaching/exercises/recovery.js';
 import { worded } from '../../../src/topics/teaching/prose.js';
-import {
-  EXERCISE_NAMES,
-  type ExerciseName,
-  worksheet,
-} from '../../../src/topics/teaching/worksheet.js';
 import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
+import { worksheet } from './one-size.js';
 
 const chain = textbook({ n: 4, f: 2, rounds: 2 });
 const always = law([fc.nat(), fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(100) });
 
 function exercise(name: ExerciseName, seed: number, difficulty: Difficulty) {
-  return worksheet(chain, seed, { names: [name], difficulty }).exercises[0]!;
+  return worksheet(chain.model, seed, { names: [name], difficulty }).exercises[0]!;
 }
 
 /** The value with the highest ballot in each row of a table. */

@@ -15,7 +15,7 @@ import { valenceSchema } from '../../../topics/algorithms/report/valence/schema.
 import { replicationSchema } from '../../../topics/replication/story/story-schema.js';
 import { replicationTraceSchema } from '../../../topics/replication/trace/schema.js';
 import { runSchema } from '../../../topics/rollback-recovery/format/schema.js';
-import { assignmentSchema } from '../../../topics/teaching/grading/assignment-schema.js';
+import { assignmentSchema } from '../../../topics/teaching/tasks/assignment-schema.js';
 
 const SCHEMAS = {
   chain: chainSchema,
@@ -38,7 +38,7 @@ Formats:
   run                a rollback-recovery run
   replication        a replication story
   replication-trace  one line of a Raft log or Paxos trace
-  assignment         an assignment for "grade"
+  assignment         an assignment for "worksheet" and "grade"
   scenario           a command line and its expected result
   shard              the result of checking one shard of a chain
   refutation         the JSON output of "refute"

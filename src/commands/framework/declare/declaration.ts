@@ -23,6 +23,8 @@ export interface Reply extends Answer {
   readonly form?: OutputForm;
   /** A second output, such as a grade table next to the report. It is written first. */
   readonly attachment?: Reply;
+  /** Runs once every output is written, and not at all if one of them fails. */
+  readonly onWritten?: () => Promise<void>;
 }
 
 /** The options that select an answer's format and destination. */

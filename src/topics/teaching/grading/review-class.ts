@@ -43,7 +43,7 @@ function partsMissedByMost({ assignment, students }: Gradebook): readonly string
 }
 
 function otherSheetWarning({ assignment }: Gradebook, parts: readonly string[]): string {
-  const hasVariants = (assignment.variants?.length ?? 1) > 1;
+  const hasVariants = assignment.variants.length > 1;
   return (
     `Most answers to ${list(parts)} are for a different worksheet. Grade with its assignment ` +
     'file, or with the same seed, --salt, --edition, --roster and other options as the worksheet.' +

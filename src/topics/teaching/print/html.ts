@@ -4,9 +4,11 @@ import { escapeXml } from '../../../support/text/escape.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
+import { hasRightToLeft } from './right-to-left.js';
 import { themeOf } from './sheet-figure.js';
 import type { SheetPart } from './sheet-parts.js';
-import { frameOf, type SheetStyle } from './sheet-text.js';
+import type { SheetStyle } from './sheet-style.js';
+import { frameOf } from './sheet-text.js';
 
 /** The print styles. `pages.ts` estimates the heights that they produce. */
 const STYLE = (paper: SheetStyle['paper']) => `
@@ -80,7 +82,8 @@ function sectionText(section: PrintedSection, style: SheetStyle): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
     '<section>',
-    heading && `<div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
+    heading &&
+      `<div class="row"><h2>${label(heading)}</h2><p>${margin.map(isolated).join(' · ')}</p></div>`,
     paragraph(task),
     ...(figure ? [svg(figure.figure, { scale: figure.scale, theme: themeOf(style) })] : []),
     ...(table.length === 0 ? [] : [tableText(table)]),
@@ -90,6 +93,11 @@ function sectionText(section: PrintedSection, style: SheetStyle): string {
     ...Array<string>(room).fill('<p class="line"></p>'),
     '</section>',
   ].join('\n');
+}
+
+/** Escapes a text, and keeps its direction from affecting its neighbours. */
+function isolated(text: string): string {
+  return hasRightToLeft(text) ? `<bdi>${escapeXml(text)}</bdi>` : escapeXml(text);
 }
 
 export function paragraph(spans: Prose): string {

@@ -5,7 +5,8 @@ import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
 import { themeOf } from './sheet-figure.js';
 import type { SheetPart } from './sheet-parts.js';
-import { frameOf, type SheetStyle } from './sheet-text.js';
+import type { SheetStyle } from './sheet-style.js';
+import { frameOf } from './sheet-text.js';
 
 /** Worksheets as one LaTeX document. It needs texlive-pictures and texlive-latex-base. */
 export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
@@ -63,7 +64,8 @@ function sectionText(section: PrintedSection, style: SheetStyle): string {
   return [
     heading ? '\\par\\bigskip' : '\\par\\smallskip',
     '\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}\\raggedright',
-    heading && `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin)}}}`,
+    heading &&
+      `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin.join(' · '))}}}`,
     ...paragraph(task),
     ...(figure
       ? [centred(tikz(figure.figure, { scale: figure.scale, theme: themeOf(style) }))]

@@ -3,8 +3,10 @@ import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { SheetPicture } from '../exercise.js';
 import { escapeNames, formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
+import { hasRightToLeft } from './right-to-left.js';
 import { partsOf, type SheetPart } from './sheet-parts.js';
-import { frameOf, type SheetStyle } from './sheet-text.js';
+import type { SheetStyle } from './sheet-style.js';
+import { frameOf } from './sheet-text.js';
 
 const BLANK = '____________________';
 
@@ -36,7 +38,7 @@ function partText(
   show: (picture: SheetPicture, id: string) => string,
 ): string {
   return [
-    heading && `## ${heading} (${escapeMarkdown(margin)})`,
+    heading && `## ${heading} (${margin.map(isolated).join(' · ')})`,
     inline(task),
     ...(picture === undefined ? [] : [show(picture, id)]),
     ...(table.length === 0 ? [] : [tableText(table)]),
@@ -49,8 +51,16 @@ function partText(
     .join('\n\n');
 }
 
+/** Escapes a text, and keeps its direction from affecting what follows. */
+function isolated(text: string): string {
+  return escapeMarkdown(text) + (hasRightToLeft(text) ? '&lrm;' : '');
+}
+
 function inline(spans: Prose): string {
-  return formatProse(spans, String, (code) => `\`${code}\``);
+  const escaped = spans.map((span) =>
+    span.isTyped && !span.isCode ? { ...span, text: escapeMarkdown(span.text) } : span,
+  );
+  return formatProse(escaped, String, (code) => `\`${code}\``);
 }
 
 function tableText(table: SheetPart['table']): string {

@@ -10,12 +10,14 @@ import {
 } from '../exercise.js';
 import { prose, type Wording } from '../prose.js';
 import { checkDigits } from '../salted-seed.js';
-import type { Worksheet } from '../worksheet.js';
+import { exerciseKeys, type Worksheet } from '../worksheet.js';
 import { alternativeText } from './alternative-text.js';
 import { inline, paragraph, preformatted, tableText } from './html.js';
+import { preface } from './preface.js';
 import { unpagedSvg } from './sheet-figure.js';
-import { pictureOf, solutionOf, tableOf } from './sheet-parts.js';
-import { namesInFiles, preface, type SheetStyle, sheetTitle } from './sheet-text.js';
+import { isSolutionPrinted, pictureOf, solutionOf, tableOf, withOwnText } from './sheet-parts.js';
+import type { SheetStyle } from './sheet-style.js';
+import { namesInFiles, sheetTitle } from './sheet-text.js';
 
 /**
  * Worksheets as Moodle XML, for a question bank. Moodle grades questions with short answers; a
@@ -25,8 +27,10 @@ export function moodle(sheets: Worksheet | readonly Worksheet[], style: SheetSty
   const variants = [...new Map([sheets].flat().map((it) => [it.variant, it])).values()];
   const first = variants[0]!;
   const path = [style.course ?? 'sameview', sheetTitle(first)];
-  const questions = first.names.flatMap((name, i) => [
-    ...(variants.length > 1 ? [category([...path, `${i + 1}. ${name}`])] : []),
+  const questions = first.list.tasks.flatMap((task, i) => [
+    ...(variants.length > 1
+      ? [category([...path, `${i + 1}. ${task.kind === 'generated' ? task.type : task.name}`])]
+      : []),
     ...variants.map((sheet) => questionText(sheet, i, style)),
   ]);
   const xmlDeclaration = '<?xml version="1.0" encoding="UTF-8"?>';
@@ -42,27 +46,28 @@ function category(names: readonly string[]): string {
   return `<question type="category"><category>${text}</category></question>`;
 }
 
-/** The chain that an exercise asks for, unless Moodle can grade the exercise itself. */
-export function essayOf({ questions, chain }: Exercise): Exercise['chain'] {
-  return questions.length === 0 ? chain : undefined;
+/** Moodle can grade only short answers itself. */
+export function isEssay({ questions }: Exercise): boolean {
+  return questions.length === 0;
 }
 
 function questionText(sheet: Worksheet, index: number, style: SheetStyle): string {
   const exercise = sheet.exercises[index]!;
-  const { title, task, quizTask = task, table, questions, chain } = exercise;
+  const task = sheet.list.tasks[index]!;
+  const { title, quizTask = exercise.task, table, questions, chain } = exercise;
   const { naming = DEFAULT_NAMES } = style;
   const asked = pictureOf(exercise, sheet, { ...style, isSolved: false });
   const answer = solutionOf(exercise, sheet);
   const named = (text: Wording) => prose(text, naming);
-  const essay = essayOf(exercise);
-  const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
+  const essay = isEssay(exercise) ? chain : undefined;
+  const id = checkDigits([sheet.variant, ...exerciseKeys(sheet)].join(), 9);
   const file = `exercise-${index + 1}-${id}.svg`;
   const alt = asked && escapeXml(alternativeText(asked, sheet.texts));
   const statement = [
-    ...[...preface(sheet, [sheet.names[index]!], style), named(quizTask)].map(paragraph),
+    ...[...preface(sheet, [task], style), withOwnText(task, named(quizTask))].map(paragraph),
     ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${alt}"></p>`] : []),
     ...(table ? [tableText(tableOf(exercise))] : []),
-    ...(chain ? [paragraph(named((it) => namesInFiles(sheet, it).join(' ')))] : []),
+    ...(chain ? [paragraph(named((it) => namesInFiles(task, sheet, it).join(' ')))] : []),
     ...(essay ? [preformatted(essay.form)] : []),
   ];
   const word = (choice: string) =>
@@ -78,21 +83,27 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   const picture = svg
     ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
     : '';
-  const solution = paragraph(named(answer)) + (essay ? preformatted(essay.solution) : '');
+  const solvedForm = essay && isSolutionPrinted(exercise) ? preformatted(essay.solution) : '';
+  const solution = paragraph(named(answer)) + solvedForm;
   return [
-    `<question type="${essay ? 'essay' : 'cloze'}">`,
+    `<question type="${isEssay(exercise) ? 'essay' : 'cloze'}">`,
     `<name><text>${escapeXml(`${index + 1}. ${title} (${id})`)}</text></name>`,
     `<questiontext format="html">${cdata(body.join('\n'))}${picture}</questiontext>`,
     `<generalfeedback format="html">${cdata(solution)}</generalfeedback>`,
-    ...(essay
-      ? [
-          `<defaultgrade>${sheet.points[index]}</defaultgrade>`,
-          '<responseformat>monospaced</responseformat>',
-          `<responsetemplate format="plain_text">${cdata(essay.form)}</responsetemplate>`,
-        ]
-      : []),
+    ...(isEssay(exercise) ? essayFields(task.points, essay?.form) : []),
     '</question>',
   ].join('\n');
+}
+
+/** An answer without a form, such as a program, may be uploaded. */
+function essayFields(points: number, form: string | undefined): readonly string[] {
+  return [
+    `<defaultgrade>${points}</defaultgrade>`,
+    '<responseformat>monospaced</responseformat>',
+    ...(form === undefined
+      ? ['<responserequired>0</responserequired>', '<attachments>1</attachments>']
+      : [`<responsetemplate format="plain_text">${cdata(form)}</responsetemplate>`]),
+  ];
 }
 
 /** A menu or checkboxes, so that spelling and order cannot cost points. */

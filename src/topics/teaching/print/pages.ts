@@ -7,7 +7,8 @@ import type { Worksheet } from '../worksheet.js';
 import { cellsIn } from './alternative-text.js';
 import { commonScale, type ScaledFigure, sheetFigure, TEXT_WIDTH } from './sheet-figure.js';
 import { partsOf, type SheetPart } from './sheet-parts.js';
-import { frameOf, type SheetStyle } from './sheet-text.js';
+import type { SheetStyle } from './sheet-style.js';
+import { frameOf } from './sheet-text.js';
 
 /*
  * Page layout for LaTeX and HTML. Lengths are in pixels at 96 dpi. Text heights are estimates that
@@ -174,8 +175,11 @@ function diagramShare(
   if (index >= length) return undefined;
   const start = (i: number) => Math.round((i * length) / Math.min(count, length));
   const [from, to] = [start(index), start(index + 1)];
+  // Nobody should have to draw an execution twice.
+  const repeatsCell = picture.kind !== 'chain-table' || !picture.rows[0]?.isQuestion;
   const shareOf = <Cell extends PictureCell>(cells: readonly Cell[]): readonly Cell[] => {
-    const repeated = cells[from]!.relation ? [{ ...cells[from - 1]!, ...UNLINKED }] : [];
+    const repeated =
+      repeatsCell && cells[from]!.relation ? [{ ...cells[from - 1]!, ...UNLINKED }] : [];
     return [...repeated, ...cells.slice(from, to)];
   };
   if (picture.kind !== 'chain-table') return { ...picture, cells: shareOf(picture.cells) };
@@ -192,7 +196,8 @@ const UNLINKED = { relation: undefined, band: undefined, differ: [], same: [], i
 /** Shares a page's free space among the sections that have lines to write on. */
 function fillPage({ sections, free }: SheetPage): PrintedSection[] {
   const extra = Math.max(0, Math.floor(free / RULED_LINE / sections.length));
-  return sections.map((it) => ({ ...it, room: it.room && Math.min(it.room + extra, MAX_LINES) }));
+  const filled = (room: number): number => Math.max(room, Math.min(room + extra, MAX_LINES));
+  return sections.map((it) => ({ ...it, room: it.room && filled(it.room) }));
 }
 
 function textHeight({

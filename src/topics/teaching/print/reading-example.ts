@@ -4,7 +4,11 @@ import { sheetTable, stepCells } from '../exercises/step-tables.js';
 import type { SheetTexts } from '../texts/en.js';
 
 /** Shows which messages a cell leaves out. */
-export function readingExample({ paper }: SheetTexts, names: Names): ChainTable {
+export function readingExample(
+  { paper }: SheetTexts,
+  names: Names,
+  { hasSpare }: { readonly hasSpare: boolean },
+): ChainTable {
   const model = { n: 3, f: 1, rounds: 1 };
   const execution = { inputs: [1, 0, 1], crashes: [{ process: 0, round: 1, reaches: [1] }] };
   const step = { execution, index: 0n, witness: undefined };
@@ -19,7 +23,7 @@ export function readingExample({ paper }: SheetTexts, names: Names): ChainTable 
   const rows = table.rows.map((row) => ({
     ...row,
     role: 'aside' as const,
-    list: paper.reading,
+    list: [...paper.reading, ...(hasSpare ? paper.aboutSpare : [])],
   }));
   return { ...table, rows, penCells: 5 };
 }

@@ -9,7 +9,7 @@ import { layOutChain } from '../../../draw/table/table-figure.js';
 import type { SheetPicture } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 import { alternativeText } from './alternative-text.js';
-import type { SheetStyle } from './sheet-text.js';
+import type { SheetStyle } from './sheet-style.js';
 
 /** The width of a worksheet's figures in pixels at 96 dpi. It fits both A4 and letter paper. */
 export const TEXT_WIDTH = 650;

@@ -8,10 +8,14 @@ import {
   lineLabel,
   type PaperTask,
 } from '../exercise.js';
-import { type Prose, prose, type Wording } from '../prose.js';
-import { coversSubject, type Worksheet } from '../worksheet.js';
+import { type Prose, prose, typedProse, type Wording } from '../prose.js';
+import type { SheetTask } from '../tasks/task-list.js';
+import type { Worksheet } from '../worksheet.js';
+import { cellsIn } from './alternative-text.js';
+import { coversSubject, describedModel, hasSeveralSizes } from './preface.js';
 import { readingExample } from './reading-example.js';
-import { answerForm, hasForm, namesInFiles, type SheetStyle } from './sheet-text.js';
+import type { SheetStyle } from './sheet-style.js';
+import { answerForm, hasForm, namesInFiles } from './sheet-text.js';
 
 /** The names used in a worksheet's diagrams. */
 function namesInDiagrams({ texts }: Worksheet, { naming }: SheetStyle): Names {
@@ -38,7 +42,7 @@ export interface SheetPart {
   /** The heading on later pages, if the exercise needs several. */
   readonly continued: string;
   /** Printed next to the heading: the student's name and the points. */
-  readonly margin: string;
+  readonly margin: readonly string[];
   readonly task: Prose;
   readonly picture: SheetPicture | undefined;
   /** False if a legend elsewhere on the page is enough. */
@@ -58,7 +62,7 @@ const EMPTY_PART: SheetPart = {
   id: 'example',
   heading: '',
   continued: '',
-  margin: '',
+  margin: [],
   task: [],
   picture: undefined,
   needsLegend: true,
@@ -78,14 +82,15 @@ export function partsOf(
   style: SheetStyle,
   inText = style.naming,
 ): readonly (readonly SheetPart[])[] {
-  const { texts, points, student } = sheet;
+  const { texts, student, list } = sheet;
   const isOnPaper = style.answers === 'paper';
   const names = namesInDiagrams(sheet, style);
-  const exercises = sheet.exercises.map((exercise, i) => {
-    const heading = `${i + 1}. ${exercise.title}`;
-    const margin = [student?.name, texts.points(points[i]!)].filter(Boolean).join(' · ');
-    const tasks = isOnPaper ? exercise.onPaper?.({ isSolved: style.isSolved, names }) : undefined;
-    const parts = tasks?.map((it) => paperPart(it, style, inText)) ?? [
+  const exercises = list.tasks.map((task, i) => {
+    const exercise = sheet.exercises[i]!;
+    const heading = headingOf(sheet, i);
+    const margin = [student?.name ?? '', texts.points(task.points)].filter(Boolean);
+    const onPaper = isOnPaper ? exercise.onPaper?.({ isSolved: style.isSolved, names }) : undefined;
+    const parts = onPaper?.map((it) => paperPart(it, style, inText)) ?? [
       partOf(exercise, i + 1, sheet, style, inText),
     ];
     return parts.map((part, k) => ({
@@ -94,12 +99,28 @@ export function partsOf(
       heading: k === 0 ? heading : '',
       continued: texts.head.continued(heading),
       margin,
+      task: k === 0 ? withOwnText(task, part.task) : part.task,
     }));
   });
-  const hasExample = isOnPaper && !style.isSolved && coversSubject(sheet.names, 'chain');
-  return hasExample
-    ? [[{ ...EMPTY_PART, picture: readingExample(texts, names) }], ...exercises]
-    : exercises;
+
+  if (!isOnPaper || style.isSolved || !coversSubject(list.tasks, 'chain')) return exercises;
+  const pictures = exercises.flat().flatMap(({ picture }) => picture ?? []);
+  const hasSpare = pictures.flatMap(cellsIn).some(({ name }) => name === texts.paper.spare);
+  return [[{ ...EMPTY_PART, picture: readingExample(texts, names, { hasSpare }) }], ...exercises];
+}
+
+/** A task's number and title, and its size if the preface does not give it. */
+function headingOf({ list, exercises, texts }: Worksheet, index: number): string {
+  const model = hasSeveralSizes(list.tasks) && describedModel(list.tasks[index]!);
+  const size = model ? ` (${texts.head.size(model)})` : '';
+  return `${index + 1}. ${exercises[index]!.title}${size}`;
+}
+
+/** Puts the instructor's text before the generated words. */
+export function withOwnText({ text = '' }: SheetTask, generated: Prose): Prose {
+  const own = typedProse(text);
+  const space = own.length > 0 && generated.length > 0 ? prose(' ') : [];
+  return [...own, ...space, ...generated];
 }
 
 function paperPart(
@@ -131,8 +152,10 @@ function partOf(
   const { isSolved } = style;
   const named = (text: Wording) => prose(text, inText);
   const isOnPaper = style.answers === 'paper' || !hasForm(exercise, sheet);
+  const task = sheet.list.tasks[number - 1]!;
   const request: Wording = (names) =>
-    isOnPaper ? '' : submissionInstructions(exercise, number, sheet, names);
+    style.answers === 'paper' ? '' : submissionInstructions(exercise, task, sheet, names);
+  const hasFile = !isOnPaper && (!isSolved || isSolutionPrinted(exercise));
   const solution =
     style.answers === 'paper' ? (exercise.answer ?? '') : solutionOf(exercise, sheet);
   const picture = pictureOf(exercise, sheet, style);
@@ -144,7 +167,7 @@ function partOf(
     lines: isOnPaper ? questionLines(exercise, sheet, style).map(named) : [],
     room: isSolved || picture?.kind === 'chain-table' ? 0 : (exercise.room ?? 1),
     words: linesOf([isSolved ? solution : request], inText),
-    file: isOnPaper ? undefined : answerForm(exercise, number, sheet, style),
+    file: hasFile ? answerForm(exercise, number, sheet, style) : undefined,
   };
 }
 
@@ -171,6 +194,10 @@ export function solutionOf(
   return answer ?? ((it) => answersOf(questions, texts, it, firstInAnswers(it, firstInChains)));
 }
 
+export function isSolutionPrinted({ chain }: Exercise): boolean {
+  return chain?.isSolutionPrinted?.() ?? true;
+}
+
 export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
   return table.map((cells) => cells.map((it) => prose(it)));
 }
@@ -178,18 +205,21 @@ export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
 /** Explains how to submit an answer and how it is scored. */
 function submissionInstructions(
   exercise: Exercise,
-  number: number,
+  task: SheetTask,
   sheet: Worksheet,
   names: Names,
 ): string {
   const words = sheet.texts.handIn;
-  const { chain } = exercise;
+  const { chain, handIn } = exercise;
+  if (!hasForm(exercise, sheet)) return handIn ?? '';
+
   return [
-    ...(sheet.isPartial && allowsPartialCredit(exercise)
+    ...(sheet.list.isPartial && allowsPartialCredit(exercise)
       ? [chain ? words.eachLink : words.eachLine]
       : []),
-    ...(chain || names.processes ? namesInFiles(sheet, names) : []),
-    chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
-    ...(chain && !chain.isSolvedByCheck ? [words.check(`answer${number}.chain`)] : []),
+    ...(chain || names.processes ? namesInFiles(task, sheet, names) : []),
+    chain ? words.chain(`${task.name}.chain`) : words.lines(`${task.name}.txt`),
+    ...(handIn ? [handIn] : []),
+    ...(chain && !chain.isSolvedByCheck ? [words.check(`${task.name}.chain`)] : []),
   ].join(' ');
 }

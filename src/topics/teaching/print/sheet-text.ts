@@ -1,29 +1,13 @@
 import { visible } from '../../../support/text/escape.js';
-import { DEFAULT_NAMES, type Names, processName, valueName } from '../../../support/text/names.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../../support/text/names.js';
 import { choiceWord, type Exercise, firstInAnswers, formCode, lineLabel } from '../exercise.js';
+import { DEFAULT_EDITION, FIRST_EDITION } from '../exercise-types.js';
 import { sumOf } from '../points.js';
-import { type Prose, prose, type Wording, worded } from '../prose.js';
-import {
-  coversSubject,
-  DEFAULT_EDITION,
-  type ExerciseName,
-  FIRST_EDITION,
-  type Worksheet,
-} from '../worksheet.js';
-
-/** How to print a worksheet. */
-export interface SheetStyle {
-  /** True to print the solutions, and false for the students' copy. */
-  readonly isSolved: boolean;
-  /** Where students answer. The default is files. */
-  readonly answers?: 'files' | 'paper' | undefined;
-  readonly paper: 'a4' | 'letter';
-  /** Omits the seed, which (with the salt, if there is one) is enough to print the solution. */
-  readonly hidesSeed?: boolean | undefined;
-  readonly naming?: Names | undefined;
-  readonly course?: string | undefined;
-  readonly date?: string | undefined;
-}
+import { type Prose, worded } from '../prose.js';
+import { isGenerated, isNamedPart, modelOfTask, type SheetTask } from '../tasks/task-list.js';
+import type { Worksheet } from '../worksheet.js';
+import { coversSubject, preface } from './preface.js';
+import type { SheetStyle } from './sheet-style.js';
 
 /** The format-independent header, preface and footer of a worksheet. */
 interface SheetFrame {
@@ -39,79 +23,63 @@ interface SheetFrame {
 }
 
 export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
-  const { texts, student, variant, names, edition } = sheet;
+  const { texts, student, variant } = sheet;
+  const { tasks, generator } = sheet.list;
   const { isSolved, course, date, hidesSeed } = style;
   const { head } = texts;
-  const facts = [course, date, texts.points(sumOf(sheet.points)), variant && head.variant(variant)];
+  const total = sumOf(tasks.map(({ points }) => points));
+  const facts = [course, date, texts.points(total), variant && head.variant(variant)];
   const fields = [
     [head.name, student?.name],
     [head.number, student?.number],
   ] as const;
-  // The footer names the edition if `grade` must be told, or if edition 1 has other exercises.
-  const isRevised =
-    style.answers === 'paper' ||
-    edition > DEFAULT_EDITION ||
-    (edition > 1 && names.some((name) => name in FIRST_EDITION));
-  const footer = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
+  const footer = [
+    !hidesSeed && `${head.sheet(generator.seed)}.`,
+    namesEdition(sheet, style) && head.edition(generator.edition),
+  ];
   return {
     title: isSolved ? head.solutions(sheetTitle(sheet)) : sheetTitle(sheet),
     facts: facts.filter(Boolean).join(' · '),
     fields: fields.filter(([, value]) => !isSolved || value !== undefined),
-    preface: preface(sheet, names, style),
+    preface: preface(sheet, tasks, style),
     isOnEachPage: style.answers === 'paper',
     foot: footer.filter(Boolean).join(' '),
   };
 }
 
-/** The given title, or else the subject if there is only one, or else a generic title. */
-export function sheetTitle({ title, names, texts }: Worksheet): string {
-  const [first, ...others] = Object.entries(texts.subjects).filter(([it]) =>
-    coversSubject(names, it),
+/** The footer names the edition if `grade` must be told, or if edition 1 has other exercises. */
+function namesEdition({ list }: Worksheet, { answers }: SheetStyle): boolean {
+  const { edition } = list.generator;
+  const generated = list.tasks.filter(isGenerated);
+  const isRevised = edition > 1 && generated.some(({ type }) => type in FIRST_EDITION);
+  return generated.length > 0 && (answers === 'paper' || edition > DEFAULT_EDITION || isRevised);
+}
+
+/**
+ * The given title, or else the subject if there is only one, or else a generic title. Adding a part
+ * does not change it, because it also selects the column in a Canvas gradebook.
+ */
+export function sheetTitle({ list: { title, tasks }, texts }: Worksheet): string {
+  const exercises = tasks.filter((task) => !isNamedPart(task));
+  const [first, ...others] = Object.entries(texts.subjects).filter(([subject]) =>
+    coversSubject(exercises, subject),
   );
   return title ?? (first && others.length === 0 ? first[1] : texts.head.title);
 }
 
-/** The definitions that a reader of these exercises needs. */
-export function preface(
-  { model, texts, firstInChains }: Worksheet,
-  names: readonly ExerciseName[],
-  { naming, answers, isSolved }: SheetStyle,
-): readonly Prose[] {
-  const words = texts.preface;
-  const exercisesUsingModel = names.flatMap((name, i) =>
-    coversSubject([name], 'chain', 'views') ? `${i + 1}` : [],
-  );
-  const scope =
-    exercisesUsingModel.length < names.length ? `${words.scope(exercisesUsingModel)} ` : '';
-  const processes = (it: Names) => [0, 1, 2].map((p) => processName(it, p));
-  const values = (it: Names) => [0, 1].map((value) => valueName(it, value));
-  const similar: Wording = (it) => words.similar(processName(it, 1));
-  const notation: Wording = (it) =>
-    words.notation(model.n, processes(it), processes({ first: firstInChains }));
-  const valence: Wording = (it) => words.valence(processName(it, 0), values(it));
-  const digits: Wording = (it) => words.digits(values(it));
-  const onPaper = isSolved ? [texts.paper.marking] : [];
-  const howToAnswer = answers === 'paper' ? onPaper : [notation];
-  const typedSubjects = answers === 'paper' ? ['valence'] : ['chain', 'valence'];
-  return [
-    ...(exercisesUsingModel.length > 0 ? [scope + words.model(model)] : []),
-    ...(coversSubject(names, 'chain') ? [similar, ...howToAnswer] : []),
-    ...(coversSubject(names, 'valence') ? [valence] : []),
-    ...(naming?.values && coversSubject(names, ...typedSubjects) ? [digits] : []),
-  ].map((it) => prose(it, naming));
-}
-
 /** Whether the answer is submitted as a file. Edition 1 leaves short answers on paper. */
-export function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
-  return chain !== undefined || edition > 1;
+export function hasForm({ chain, questions }: Exercise, { list }: Worksheet): boolean {
+  return chain !== undefined || (questions.length > 0 && list.generator.edition > 1);
 }
 
 /** Explains what processes are called in answer files, if the text calls them something else. */
 export function namesInFiles(
-  { model, texts, firstInChains }: Worksheet,
+  task: SheetTask,
+  { texts, firstInChains }: Worksheet,
   names: Names,
 ): readonly string[] {
-  const all = (it: Names) => Array.from({ length: model.n }, (_, p) => processName(it, p));
+  const n = modelOfTask(task)?.n ?? 0;
+  const all = (it: Names) => Array.from({ length: n }, (_, p) => processName(it, p));
   const [shown, typed] = [all(names), all({ first: firstInChains })];
   return shown.some((name, p) => name !== typed[p]) ? [texts.handIn.names(shown, typed)] : [];
 }
@@ -122,7 +90,7 @@ export function wholeForm(sheet: Worksheet, style: SheetStyle): string {
   const title = [frameOf(sheet, style).title, student?.name].filter(Boolean).join(': ');
   const forms = exercises.flatMap((it, i) =>
     hasForm(it, sheet)
-      ? [`# answer${i + 1}: ${it.title}\n${answerForm(it, i + 1, sheet, style)}`]
+      ? [`# ${sheet.list.tasks[i]!.name}: ${it.title}\n${answerForm(it, i + 1, sheet, style)}`]
       : [],
   );
   return [`# (${visible(title)})\n`, ...forms].join('\n');

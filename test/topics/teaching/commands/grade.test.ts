@@ -169,7 +169,7 @@ test('if a student’s folder is unreadable, the grades are left for manual revi
   ];
   const parts = ['answer1', 'answer2'].map((name) => ({ name, points: 0.1, requirements: {} }));
   const grading = gradeClass(
-    { title: 'Homework', identity: 'Homework', parts, hints: 'few', texts: en },
+    { title: 'Homework', identity: 'Homework', parts, variants: [parts], hints: 'few', texts: en },
     { files, name: 'class', reading: () => new Reading() },
   );
   let step = await grading.next();

@@ -5,7 +5,7 @@ import type { SheetPicture } from '../../../../src/topics/teaching/exercise.js';
 import { cellsIn } from '../../../../src/topics/teaching/print/alternative-text.js';
 import { worded } from '../../../../src/topics/teaching/prose.js';
 import { LANGUAGES } from '../../../../src/topics/teaching/texts/languages.js';
-import { worksheet } from '../../../../src/topics/teaching/worksheet.js';
+import { worksheet } from '../one-size.js';
 
 const CHAIN = textbook({ n: 4, f: 1, rounds: 1 });
 
@@ -20,7 +20,7 @@ test.each(Object.entries(LANGUAGES))(
   'a solution in %s numbers checkpoints as its question does, in the figure and in words',
   (_, texts) => {
     const names = ['line', 'dominoes'] as const;
-    const sheets = [1, 2, 3].map((seed) => worksheet(CHAIN, seed, { names, texts }));
+    const sheets = [1, 2, 3].map((seed) => worksheet(CHAIN.model, seed, { names, texts }));
     for (const { picture, answer, questions } of sheets.flatMap((it) => it.exercises)) {
       const drawn = checkpointsIn(picture!(false));
       expect(checkpointsIn(picture!(true))).toEqual(drawn);

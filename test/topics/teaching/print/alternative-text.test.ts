@@ -9,7 +9,7 @@ import { alternativeText } from '../../../../src/topics/teaching/print/alternati
 import { moodle } from '../../../../src/topics/teaching/print/moodle.js';
 import { de } from '../../../../src/topics/teaching/texts/de.js';
 import { en } from '../../../../src/topics/teaching/texts/en.js';
-import { worksheet } from '../../../../src/topics/teaching/worksheet.js';
+import { worksheet } from '../one-size.js';
 
 const chain = textbook({ n: 4, f: 1, rounds: 1 });
 const { steps } = excerpt(chain, 0n, length(chain.derivation));
@@ -29,6 +29,9 @@ test.each([
   ['witness', /γ_1: p0 has input \d.*crashes in round 1/],
   ['orphans', /sends m1 to p\d.*crosses the cut/],
 ] as const)('Moodle’s image for %s has its content as alternative text', (name, content) => {
-  const xml = moodle(worksheet(chain, 7, { names: [name] }), { isSolved: false, paper: 'a4' });
+  const xml = moodle(worksheet(chain.model, 7, { names: [name] }), {
+    isSolved: false,
+    paper: 'a4',
+  });
   expect(/alt="(.*?)"/.exec(xml)![1]).toMatch(content);
 });

@@ -2,13 +2,14 @@ import { expect, test } from 'vitest';
 import type { Item } from '../../../../src/draw/layout/figure.js';
 import { rowsOf } from '../../../../src/draw/layout/pages.js';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
+import { EXERCISE_NAMES } from '../../../../src/topics/teaching/exercise-types.js';
 import { pagesOf, TEXT_HEIGHT } from '../../../../src/topics/teaching/print/pages.js';
 import {
   type ScaledFigure,
   TEXT_WIDTH,
 } from '../../../../src/topics/teaching/print/sheet-figure.js';
-import { EXERCISE_NAMES, worksheet } from '../../../../src/topics/teaching/worksheet.js';
 import { slowTest } from '../../../law.js';
+import { worksheet } from '../one-size.js';
 
 const ASKED = { isSolved: false, paper: 'letter' } as const;
 const CENTIMETRE = 96 / 2.54;
@@ -27,7 +28,7 @@ slowTest.each([
   [6, 3, 'hard'],
 ] as const)('with n=%i and f=%i, %s figures fit, at one legible scale', (n, f, difficulty) => {
   const names = EXERCISE_NAMES.filter((it) => it !== 'rule');
-  const sheet = worksheet(textbook({ n, f, rounds: f }), 7, { names, difficulty });
+  const sheet = worksheet({ n, f, rounds: f }, 7, { names, difficulty });
   const sizes = new Set<string>();
   for (const page of pagesOf(sheet, ASKED)) {
     const figures = page.flatMap((it) => it.figure ?? []);
@@ -44,7 +45,7 @@ slowTest.each([
 });
 
 test('the default worksheet has process lines 7.5 mm apart, and no lines next to its forms', () => {
-  const sheet = worksheet(textbook({ n: 4, f: 1, rounds: 1 }), 7);
+  const sheet = worksheet({ n: 4, f: 1, rounds: 1 }, 7);
   const sections = pagesOf(sheet, { ...ASKED, paper: 'a4' }).flat();
   for (const drawn of sections.map((it) => it.figure!)) {
     const [first, second] = textsIn(drawn, 'process');
@@ -54,7 +55,7 @@ test('the default worksheet has process lines 7.5 mm apart, and no lines next to
 });
 
 test.each([6, 8])('with n=%i, a blank has its lines at least 6 mm apart', (n) => {
-  const sheet = worksheet(textbook({ n, f: 1, rounds: 1 }), 7, { names: ['missing', 'continue'] });
+  const sheet = worksheet({ n, f: 1, rounds: 1 }, 7, { names: ['missing', 'continue'] });
   const figures = pagesOf(sheet, ASKED).flatMap((page) => page.flatMap((it) => it.figure ?? []));
   expect(figures.length).toBeGreaterThan(1);
   for (const drawn of figures) {
@@ -64,7 +65,7 @@ test.each([6, 8])('with n=%i, a blank has its lines at least 6 mm apart', (n) =>
 });
 
 test.each([3, 4])('with n=%i, four executions of one round fill one row', (n) => {
-  const sheet = worksheet(textbook({ n, f: 1, rounds: 1 }), 7, { names: ['witness'] });
+  const sheet = worksheet({ n, f: 1, rounds: 1 }, 7, { names: ['witness'] });
   const { figure, scale } = pagesOf(sheet, ASKED)[0]![0]!.figure!;
   expect(rowsOf(figure)).toHaveLength(1);
   expect(figure.width * scale).toBeGreaterThan(0.9 * TEXT_WIDTH);
@@ -72,7 +73,7 @@ test.each([3, 4])('with n=%i, four executions of one round fill one row', (n) =>
 
 slowTest('a chain that needs several pages has both ends of each link on one page', () => {
   const chain = textbook({ n: 8, f: 3, rounds: 3 });
-  const sheet = worksheet(chain, 7, { names: ['witness'], difficulty: 'hard' });
+  const sheet = worksheet(chain.model, 7, { names: ['witness'], difficulty: 'hard' });
   const sections = pagesOf(sheet, ASKED).flat();
   expect(sections.at(-1)!.heading).toBe('1. Name the witnesses (continued)');
   expect(sections.filter((it) => it.file)).toEqual([sections.at(-1)]);
@@ -86,13 +87,13 @@ slowTest('a chain that needs several pages has both ends of each link on one pag
 
 test('questions that would leave no room for their diagram move to the next page', () => {
   const chain = textbook({ n: 8, f: 6, rounds: 6 });
-  const sheet = worksheet(chain, 7, { names: ['view'], difficulty: 'hard', edition: 1 });
+  const sheet = worksheet(chain.model, 7, { names: ['view'], difficulty: 'hard', edition: 1 });
   const [first, second] = pagesOf(sheet, ASKED).flat();
   expect(first!.figure!.figure.width * first!.figure!.scale).toBeGreaterThan(14 * CENTIMETRE);
   expect(second!.lines).toHaveLength(18);
 });
 
 test('figures are not enlarged so far that an exercise needs a second page', () => {
-  const sheet = worksheet(textbook({ n: 4, f: 2, rounds: 2 }), 7);
+  const sheet = worksheet({ n: 4, f: 2, rounds: 2 }, 7);
   expect(pagesOf(sheet, { ...ASKED, paper: 'a4' }).flat()).toHaveLength(sheet.exercises.length);
 });

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { textbook } from '../../../../src/similarity/generate/textbook.js';
+import { EXERCISE_NAMES } from '../../../../src/topics/teaching/exercise-types.js';
 import { html } from '../../../../src/topics/teaching/print/html.js';
-import { EXERCISE_NAMES, worksheet } from '../../../../src/topics/teaching/worksheet.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { draws, law } from '../../../law.js';
+import { worksheet } from '../one-size.js';
 
 const BLACK = '#000000';
 
@@ -33,7 +34,7 @@ law([fc.nat(), fc.constantFrom(1, 2), fc.boolean()], { numRuns: draws(8) })(
   'the figures of a paper sheet and its key have only black text and lines that a scan keeps',
   (seed, f, isSolved) => {
     const chain = textbook({ n: 4, f, rounds: f });
-    const sheet = worksheet(chain, seed, { names: EXERCISE_NAMES, edition: 4 });
+    const sheet = worksheet(chain.model, seed, { names: EXERCISE_NAMES, edition: 4 });
     expect(fragileElements(html(sheet, { isSolved, paper: 'a4', answers: 'paper' }))).toEqual([]);
   },
 );

@@ -1,12 +1,14 @@
 import { formatOf } from '../../../../commands/options/specs/output.js';
 import type { Reporter } from '../../../../commands/options/specs/reporter.js';
 import type { FeedbackHints } from '../../grading/assignment.js';
-import type { SheetChoice } from '../sheet-options.js';
+import type { RosterChoice, TaskList } from '../../tasks/task-list.js';
 
 export const TABLE_FORMATS = ['csv', 'json', 'excel'] as const;
 export type TableFormat = (typeof TABLE_FORMATS)[number];
 
-export interface GradeOptions extends SheetChoice {
+/** How to grade, and what to write. What is graded is in the `TaskList`. */
+export interface GradeOptions extends RosterChoice {
+  readonly language?: TaskList['language'];
   readonly trust?: true | undefined;
   readonly single?: true | undefined;
   readonly python?: string | undefined;

@@ -8,7 +8,8 @@ import { latex } from '../../print/latex.js';
 import { fenced, markdown } from '../../print/markdown.js';
 import { moodle } from '../../print/moodle.js';
 import { themeOf, unpagedSvg } from '../../print/sheet-figure.js';
-import { type SheetStyle, wholeForm } from '../../print/sheet-text.js';
+import type { SheetStyle } from '../../print/sheet-style.js';
+import { wholeForm } from '../../print/sheet-text.js';
 import type { Worksheet } from '../../worksheet.js';
 
 export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;

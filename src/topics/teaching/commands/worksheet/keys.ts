@@ -6,12 +6,11 @@
 import { dirname, extname, join } from 'node:path';
 import { usageError } from '../../../../commands/framework/command-error.js';
 import { type Files, ignoreSystemError } from '../../../../commands/framework/host/files.js';
-import { formatOf } from '../../../../commands/options/specs/output.js';
 import { fileNames, foldCase, type Student } from '../../class/student.js';
 import { LANGUAGES } from '../../texts/languages.js';
 import { bytesAt } from '../grade/recorded-table.js';
-import { EXTENSIONS, FORMATS } from './document.js';
-import type { SheetRequest } from './request.js';
+import { EXTENSIONS } from './document.js';
+import type { PrintRequest } from './request.js';
 
 /**
  * @param students those who get a file with `--split`
@@ -19,13 +18,12 @@ import type { SheetRequest } from './request.js';
  */
 export async function assertKeysApart(
   files: Files,
-  options: SheetRequest,
+  { output, split, isSolved, format }: PrintRequest,
   students: readonly Student[],
 ): Promise<void> {
-  const { output, split, solution } = options;
   // A question bank always includes its answers.
-  if (formatOf(FORMATS, options) === 'moodle') return;
-  if (!solution) return split === undefined ? undefined : assertNoKeyIn(files, split);
+  if (format === 'moodle') return;
+  if (!isSolved) return split === undefined ? undefined : assertNoKeyIn(files, split);
 
   if (output !== '-' && (await kindOf(files, output)) === 'other') {
     throw usageError(

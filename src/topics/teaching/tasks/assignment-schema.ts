@@ -1,11 +1,44 @@
 import { modelSchema } from '../../../proof/read/json/schema.js';
 import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
-import { FEEDBACK_HINTS } from './assignment.js';
-import { savedSheetSchema } from './saved-sheet.js';
+import { FEEDBACK_HINTS } from '../grading/assignment.js';
+import { ENTRY_TYPES, MAX_OWN_SIZE } from './exercise-entry.js';
+import { between, POINTS, savedSheetSchema } from './saved-sheet.js';
 
 const sizes = {
   anyOf: [{ type: 'integer' }, { type: 'string' }],
   description: 'The number of processes, or a range such as "3..8" to require a proof for each.',
+} as const;
+
+/** A longer text would not fit on a page with its task. */
+const text = { type: 'string', maxLength: 2000 } as const;
+
+const exercise = {
+  type: 'object',
+  description:
+    'An item of --exercises, in version 2. It is submitted as answerN, where N is its position.',
+  properties: {
+    exercise: { enum: ENTRY_TYPES },
+    model: {
+      type: 'object',
+      description:
+        'Where the size differs from that in "worksheet". With f, the default is f rounds and ' +
+        'at least f+2 processes.',
+      properties: {
+        n: between(1, MAX_OWN_SIZE.n),
+        f: between(0, MAX_OWN_SIZE.f),
+        rounds: between(0, MAX_OWN_SIZE.rounds),
+      },
+      additionalProperties: false,
+    },
+    points: { ...POINTS, description: 'Points for a correct answer. The default is 1.' },
+    text: {
+      ...text,
+      minLength: 1,
+      description: 'Printed before a generated task, or in place of the task of a "proof".',
+    },
+  },
+  required: ['exercise'],
+  additionalProperties: false,
 } as const;
 
 const part = {
@@ -21,6 +54,12 @@ const part = {
       type: 'number',
       minimum: 0,
       description: 'Points for a correct answer. The default is 1.',
+    },
+    text: {
+      ...text,
+      description:
+        'The task as the worksheet prints it, with code in backticks. A program, a range of n, ' +
+        'and another problem or failure model need one. With "", the part is only named.',
     },
     partial: {
       type: 'boolean',
@@ -60,15 +99,23 @@ const part = {
   additionalProperties: false,
 } as const;
 
+const task = {
+  type: 'object',
+  if: { properties: { exercise: false } },
+  // biome-ignore lint/suspicious/noThenProperty: this is a keyword of JSON Schema
+  then: part,
+  else: exercise,
+} as const;
+
 /** The JSON Schema for an instructor's assignment file. */
 export const assignmentSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
-  title: 'sameview/assignment 1',
+  title: 'sameview/assignment 2',
   description: 'What students must submit, and how it is graded.',
   type: 'object',
   properties: {
     format: { const: 'sameview/assignment' },
-    version: { const: 1 },
+    version: { enum: [1, 2] },
     title: { type: 'string', minLength: 1 },
     first: {
       enum: [0, 1],
@@ -83,7 +130,7 @@ export const assignmentSchema = {
         'the default), or only the verdict (none).',
     },
     worksheet: savedSheetSchema,
-    parts: { type: 'array', items: part },
+    parts: { type: 'array', items: task, description: 'The tasks, in order.' },
   },
   required: ['format', 'version', 'parts'],
   if: { properties: { worksheet: false } },

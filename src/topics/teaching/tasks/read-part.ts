@@ -20,23 +20,18 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import type { Chunks } from '../../../support/input/input.js';
-import { documentReader } from '../../../support/input/json/document.js';
 import type { Located } from '../../../support/input/json/located.js';
-import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
-import { read, WholeReader } from '../../../support/input/reader.js';
 import { Reading } from '../../../support/input/reading.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
-import { en } from '../texts/en.js';
-import type { Assignment, ChainTask, FeedbackHints, Part } from './assignment.js';
-import { assignmentSchema } from './assignment-schema.js';
-import { namingSize } from './mark-sizes.js';
-import { readQuestion } from './read-question.js';
-import type { SavedSheet } from './saved-sheet.js';
+import type { AlgorithmTask, ChainTask } from '../grading/assignment.js';
+import { namingSize } from '../grading/mark-sizes.js';
+import { readQuestion } from '../grading/read-question.js';
 
-interface PartData extends ProblemChoice {
+/** A named part in an assignment file. */
+export interface PartData extends ProblemChoice {
   readonly name: string;
   readonly points?: number;
+  readonly text?: string | undefined;
   readonly partial?: boolean;
   readonly problem?: ProblemName;
   readonly algorithm?: AlgorithmData;
@@ -49,57 +44,19 @@ interface PartData extends ProblemChoice {
   readonly links?: number;
 }
 
-/** An assignment file. Its `parts` do not include the exercises of its worksheet yet. */
-export interface AssignmentFile extends Assignment {
-  /** The file's JSON. */
-  readonly fields: AssignmentData;
-}
-
-interface AssignmentData {
-  /** Missing only if there is a worksheet. */
-  readonly title?: string;
-  readonly worksheet?: SavedSheet;
-  readonly first?: number;
-  readonly hints?: FeedbackHints;
-  readonly parts: readonly PartData[];
-}
-
-const readDocument = documentReader('assignment', assignmentSchema);
-
-/** Reads an instructor's assignment file. Rejects endpoints that no chain can have. */
-export function readAssignment(chunks: Chunks): Promise<AssignmentFile | Invalid> {
-  return read<AssignmentFile | Invalid>(
-    chunks,
-    () => new WholeReader(MAX_LINE_BYTES, parseAssignment),
-  );
-}
-
-function parseAssignment(bytes: Uint8Array): AssignmentFile | Invalid {
-  const json = readDocument(bytes);
-  if (json.kind === 'invalid') return json;
-  const fields = json.value as AssignmentData;
-  const { title = '', worksheet, first = worksheet?.first, hints = 'few', parts: data } = fields;
-  if (worksheet && (first ?? 0) !== (worksheet.first ?? 0)) {
-    const message = `the worksheet numbers the processes from ${worksheet.first ?? 0}`;
-    return invalid('format.schema', json.at(['first']), message, 'remove "first" here');
-  }
-
-  const parts: Part[] = [];
-  for (const [i, it] of data.entries()) {
-    const path = ['parts', i];
-    if (parts.some(({ name }) => name.toLowerCase() === it.name.toLowerCase()))
-      return invalid(
-        'format.duplicate-key',
-        json.at([...path, 'name']),
-        `two parts are named ${it.name}`,
-      );
-    const part = it.algorithm
-      ? algorithmPartOf(it, it.algorithm, json, path)
-      : partOf(it, first, json, path);
-    if ('kind' in part) return part;
-    parts.push(part);
-  }
-  return { title, identity: title, first, hints, parts, texts: en, fields };
+/**
+ * Reads the part at `path`. Rejects endpoints that no chain can have.
+ * @param first the number of the first process, if the assignment states it
+ */
+export function readPart(
+  data: PartData,
+  first: number | undefined,
+  json: Located,
+  path: Path,
+): ChainTask | AlgorithmTask | Invalid {
+  return data.algorithm
+    ? algorithmPartOf(data, data.algorithm, json, path)
+    : chainPartOf(data, first, json, path);
 }
 
 const CHAIN_FIELDS = [
@@ -120,7 +77,7 @@ function algorithmPartOf(
   algorithm: AlgorithmData,
   json: Located,
   path: Path,
-): Part | Invalid {
+): AlgorithmTask | Invalid {
   const other = CHAIN_FIELDS.find((field) => field in data);
   if (other !== undefined)
     return invalid(
@@ -136,12 +93,12 @@ function algorithmPartOf(
 }
 
 /** A part with a range of n must be a valid part for each size. */
-function partOf(
+function chainPartOf(
   data: PartData,
   first: number | undefined,
   json: Located,
   path: Path,
-): Part | Invalid {
+): ChainTask | Invalid {
   const withSize = (n: number): ChainTask | Invalid =>
     chainTaskOf({ ...data, model: { ...data.model, n } }, first, json, path);
   if (typeof data.model.n === 'number') return withSize(data.model.n);

@@ -1,8 +1,8 @@
 import type { Strategy } from '../../../similarity/generate/strategy.js';
 import { MAX_STUDENTS } from '../class/table.js';
 import { DIFFICULTIES, type Difficulty } from '../exercise.js';
+import { EXERCISE_NAMES, LATEST_EDITION, SHEET_LIMITS } from '../exercise-types.js';
 import { LANGUAGES } from '../texts/languages.js';
-import { EXERCISE_NAMES, type ExerciseName, LATEST_EDITION, SHEET_LIMITS } from '../worksheet.js';
 
 /** The field `worksheet` of an assignment file. Each field has the name of its option. */
 export interface SavedSheet {
@@ -13,12 +13,9 @@ export interface SavedSheet {
   readonly faulty: number;
   readonly rounds?: number;
   readonly strategy?: Strategy;
-  readonly exercises?: readonly ExerciseName[];
-  readonly count?: number;
   readonly difficulty?: Difficulty;
   readonly first?: number;
   readonly firstProcess?: number;
-  readonly points?: readonly number[];
   readonly partial?: true;
   readonly variants?: number;
   /** The path of the roster, relative to the assignment file. */
@@ -44,12 +41,9 @@ const FIXED_FIELDS = {
   faulty: { type: 'integer', minimum: 0 },
   rounds: between(0, SHEET_LIMITS.rounds),
   strategy: { enum: ['textbook', 'short'] },
-  exercises: listOf({ enum: EXERCISE_NAMES }),
-  count: between(1, SHEET_LIMITS.exercises),
   difficulty: { enum: DIFFICULTIES },
   first: between(0, 1),
   firstProcess: between(0, 1),
-  points: listOf({ type: 'number', minimum: 0, exclusiveMaximum: 10_000 }),
   partial: { const: true },
   variants: between(1, MAX_STUDENTS),
 };
@@ -66,20 +60,32 @@ const ALL_FIELDS: Readonly<Record<keyof SavedSheet, object>> = {
   valueNames: listOf(TEXT),
 };
 
-export const FIXED_OPTIONS: readonly string[] = Object.keys(FIXED_FIELDS);
+export const POINTS = { type: 'number', minimum: 0, exclusiveMaximum: 10_000 } as const;
+
+const ONLY_VERSION_1 = { description: 'Only in version 1. Version 2 has this in "parts".' };
+
+const VERSION_1_FIELDS = {
+  exercises: { ...listOf({ enum: EXERCISE_NAMES }), ...ONLY_VERSION_1 },
+  count: { ...between(1, SHEET_LIMITS.exercises), ...ONLY_VERSION_1 },
+  points: { ...listOf(POINTS), ...ONLY_VERSION_1 },
+};
+
+/** The options that become entries of `parts`. */
+export const EXERCISE_OPTIONS: readonly string[] = Object.keys(VERSION_1_FIELDS);
+export const FIXED_OPTIONS: readonly string[] = [...Object.keys(FIXED_FIELDS), ...EXERCISE_OPTIONS];
 export const SAVED_OPTIONS: readonly string[] = Object.keys(ALL_FIELDS);
 
 export const savedSheetSchema = {
   type: 'object',
   description:
-    'The options of "sameview worksheet", which writes this field. Its exercises come before the ' +
-    'parts. Keep it from students, because it is enough to print the solution.',
-  properties: ALL_FIELDS,
+    'The options of "sameview worksheet", which writes this field. Keep it ' +
+    'from students, because it is enough to print the solution.',
+  properties: { ...ALL_FIELDS, ...VERSION_1_FIELDS },
   required: ['seed', 'edition', 'processes', 'faulty'],
   additionalProperties: false,
 } as const;
 
-function between(minimum: number, maximum: number): object {
+export function between(minimum: number, maximum: number): object {
   return { type: 'integer', minimum, maximum };
 }
 
