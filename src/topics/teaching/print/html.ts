@@ -5,8 +5,8 @@ import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
 import { hasRightToLeft } from './right-to-left.js';
+import type { SheetBlock } from './sheet-blocks.js';
 import { themeOf } from './sheet-figure.js';
-import type { SheetPart } from './sheet-parts.js';
 import type { SheetStyle } from './sheet-style.js';
 import { frameOf } from './sheet-text.js';
 
@@ -125,7 +125,7 @@ function subscript(text: string): string {
   return /^p\d+$/.test(text) ? label(text) : escapeXml(text);
 }
 
-export function tableText([header = [], ...rows]: SheetPart['table']): string {
+export function tableText([header = [], ...rows]: SheetBlock['table']): string {
   const row = (cells: readonly Prose[], tag: string) =>
     `<tr>${cells.map((cell) => `<${tag}>${inline(cell)}</${tag}>`).join('')}</tr>`;
   return `<table>${row(header, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;

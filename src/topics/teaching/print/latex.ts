@@ -3,8 +3,8 @@ import { tikz, UNIT } from '../../../draw/render/tikz.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
+import type { SheetBlock } from './sheet-blocks.js';
 import { themeOf } from './sheet-figure.js';
-import type { SheetPart } from './sheet-parts.js';
 import type { SheetStyle } from './sheet-style.js';
 import { frameOf } from './sheet-text.js';
 
@@ -105,7 +105,7 @@ function verbatim(file: string): string {
   return [`\\begin{form}{${codeSize(file)}}`, ...lines, '\\end{form}'].join('\n');
 }
 
-function tableText([header = [], ...rows]: SheetPart['table']): string {
+function tableText([header = [], ...rows]: SheetBlock['table']): string {
   const line = (cells: readonly Prose[]) => `${cells.map(inline).join(' & ')} \\\\`;
   const columns = header.map((_, i) => (header.length === 2 && i === 1 ? 'p{14cm}' : 'l')).join('');
   return [

@@ -4,37 +4,37 @@ import type { SheetPicture } from '../exercise.js';
 import { escapeNames, formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { hasRightToLeft } from './right-to-left.js';
-import { partsOf, type SheetPart } from './sheet-parts.js';
+import { blocksOf, type SheetBlock } from './sheet-blocks.js';
 import type { SheetStyle } from './sheet-style.js';
 import { frameOf } from './sheet-text.js';
 
 const BLANK = '____________________';
 
-/** Formats a worksheet as Markdown. `show` embeds the diagram of a part. */
+/** Formats a worksheet as Markdown. `show` embeds the diagram of a block. */
 export function markdown(
   sheet: Worksheet,
   style: SheetStyle,
   show: (picture: SheetPicture, id: string) => string,
 ): string {
   const naming = escapeNames(style.naming ?? DEFAULT_NAMES, escapeMarkdown);
-  const parts = partsOf(sheet, style, naming)
+  const blocks = blocksOf(sheet, style, naming)
     .flat()
-    .map((part) => partText(part, show));
+    .map((block) => blockText(block, show));
   const { title, facts, fields, preface, foot } = frameOf(sheet, { ...style, naming });
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
     escapeMarkdown(facts),
     ...fields.map(([name, value]) => `${name}: ${value ? escapeMarkdown(value) : BLANK}`),
     ...preface.map(inline),
-    ...parts,
+    ...blocks,
     ...(foot === '' ? [] : [`_${foot}_`]),
   ];
   return `${paragraphs.join('\n\n')}\n`;
 }
 
-/** Formats one exercise. It ends with `room` blank lines to write on. */
-function partText(
-  { id, heading, margin, task, picture, table, lines, words, file, room }: SheetPart,
+/** Formats one block. It ends with `room` blank lines to write on. */
+function blockText(
+  { id, heading, margin, task, picture, table, lines, words, file, room }: SheetBlock,
   show: (picture: SheetPicture, id: string) => string,
 ): string {
   return [
@@ -63,7 +63,7 @@ function inline(spans: Prose): string {
   return formatProse(escaped, String, (code) => `\`${code}\``);
 }
 
-function tableText(table: SheetPart['table']): string {
+function tableText(table: SheetBlock['table']): string {
   const [header = [], ...rows] = table.map((cells) => cells.map(inline));
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return [line(header), line(header.map(() => '---')), ...rows.map(line)].join('\n');

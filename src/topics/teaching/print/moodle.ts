@@ -14,8 +14,8 @@ import { exerciseKeys, type Worksheet } from '../worksheet.js';
 import { alternativeText } from './alternative-text.js';
 import { inline, paragraph, preformatted, tableText } from './html.js';
 import { preface } from './preface.js';
+import { isSolutionPrinted, pictureOf, solutionOf, tableOf, withOwnText } from './sheet-blocks.js';
 import { unpagedSvg } from './sheet-figure.js';
-import { isSolutionPrinted, pictureOf, solutionOf, tableOf, withOwnText } from './sheet-parts.js';
 import type { SheetStyle } from './sheet-style.js';
 import { namesInFiles, sheetTitle } from './sheet-text.js';
 

@@ -5,8 +5,8 @@ import { sumOf } from '../points.js';
 import type { Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { cellsIn } from './alternative-text.js';
+import { blocksOf, type SheetBlock } from './sheet-blocks.js';
 import { commonScale, type ScaledFigure, sheetFigure, TEXT_WIDTH } from './sheet-figure.js';
-import { partsOf, type SheetPart } from './sheet-parts.js';
 import type { SheetStyle } from './sheet-style.js';
 import { frameOf } from './sheet-text.js';
 
@@ -16,7 +16,7 @@ import { frameOf } from './sheet-text.js';
  */
 
 /** An exercise as printed. One that is too long for a page is printed as several sections. */
-export interface PrintedSection extends SheetPart {
+export interface PrintedSection extends SheetBlock {
   readonly figure: ScaledFigure | undefined;
 }
 
@@ -44,13 +44,13 @@ export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSe
   const nameLine = fields.length > 0 ? RULED_LINE : 0;
   const first = whole - HEIGHT.title - nameLine - sumOf(preface.map(proseHeight));
   const height = whole - (isOnEachPage ? nameLine + LEGEND_HEIGHT : 0);
-  const exercises = partsOf(sheet, style);
+  const exercises = blocksOf(sheet, style);
   const exercisesAt = (scale: number): readonly (readonly Section[])[] =>
-    exercises.map((parts, i) =>
-      parts.flatMap((part) => {
+    exercises.map((blocks, i) =>
+      blocks.flatMap((block) => {
         const draw = (picture: SheetPicture) =>
-          sheetFigure(picture, sheet.texts, scale, part.needsLegend);
-        return sectionsOf(part, draw, i > 0 || isOnEachPage ? height : first, height);
+          sheetFigure(picture, sheet.texts, scale, block.needsLegend);
+        return sectionsOf(block, draw, i > 0 || isOnEachPage ? height : first, height);
       }),
     );
   const largest = commonScale(exercises.flat().flatMap((it) => it.picture ?? []));
@@ -87,11 +87,11 @@ function paginate(
   height: number,
 ): readonly SheetPage[] {
   const pages: SheetPage[] = [{ sections: [], free: first }];
-  const blocks = exercises.flatMap((sections) => {
+  const groups = exercises.flatMap((sections) => {
     const isUnbroken = heightOf(sections) <= height && sections.slice(1).every((it) => !it.heading);
     return isUnbroken ? [sections] : sections.map((it) => [withHeading(it)]);
   });
-  for (const sections of blocks) {
+  for (const sections of groups) {
     if (heightOf(sections) > pages.at(-1)!.free) pages.push({ sections: [], free: height });
     pages.at(-1)!.sections.push(...sections);
     pages.at(-1)!.free -= heightOf(sections);
@@ -131,7 +131,7 @@ interface Section extends PrintedSection {
 
 /** Splits an exercise into the fewest sections that each fit on a page. */
 function sectionsOf(
-  whole: SheetPart,
+  whole: SheetBlock,
   draw: (picture: SheetPicture) => ScaledFigure,
   firstHeight: number,
   height: number,
@@ -139,10 +139,10 @@ function sectionsOf(
   const diagrams = whole.picture ? cellsIn(whole.picture).length : 1;
   for (let count = 1; ; count++) {
     const sections = Array.from({ length: count }, (_, i): Section => {
-      const part = sectionContent(whole, i, count);
-      const drawn = part.picture && draw(part.picture);
+      const block = sectionContent(whole, i, count);
+      const drawn = block.picture && draw(block.picture);
       const figureHeight = drawn ? drawn.figure.height * drawn.scale : 0;
-      return { ...part, figure: drawn, height: textHeight(part) + figureHeight };
+      return { ...block, figure: drawn, height: textHeight(block) + figureHeight };
     });
     const fits = sections.every(
       (it, i) => !it.figure || withHeading(it).height <= (i ? height : firstHeight),
@@ -152,11 +152,11 @@ function sectionsOf(
 }
 
 /** The first section has the task and the last has the form. They share the diagrams. */
-function sectionContent(part: SheetPart, index: number, count: number): SheetPart {
+function sectionContent(block: SheetBlock, index: number, count: number): SheetBlock {
   return {
-    ...part,
-    picture: part.picture && diagramShare(part.picture, index, count),
-    ...(index > 0 && { heading: part.continued, task: [] }),
+    ...block,
+    picture: block.picture && diagramShare(block.picture, index, count),
+    ...(index > 0 && { heading: block.continued, task: [] }),
     ...(index < count - 1 && { table: [], lines: [], words: [], file: undefined, room: 0 }),
   };
 }
@@ -209,7 +209,7 @@ function textHeight({
   words,
   file,
   room,
-}: SheetPart): number {
+}: SheetBlock): number {
   const fileLines = file === undefined ? 0 : file.trimEnd().split('\n').length + 1.4;
   return sumOf([
     heading ? HEIGHT.heading : 0,

@@ -28,12 +28,11 @@ export async function writeHandout(
   await assertKeysApart(files, request, handout.recipients);
   const paths = await splitPaths(files, handout, request);
 
-  // A first run saves before it prints, so that an interruption leaves no worksheet without a key.
-  // A rerun saves afterwards, so that a failure leaves the file that fits the old worksheets.
-  const save = async () => (request.isSolved ? [] : origin.save(record));
-  const savedNotes = origin.isRerun ? [] : await save();
-  const onWritten = async (): Promise<void> =>
-    printNotes(context, origin.isRerun ? await save() : []);
+  const saveTime = whenToSave(handout, request);
+  const savedNotes = saveTime === 'before' ? await origin.save(record) : [];
+  const onWritten = async (): Promise<void> => {
+    if (saveTime === 'after') await printNotes(context, await origin.save(record));
+  };
 
   const documents = await documentsOf(files, handout, request, paths);
   await printNotes(context, [
@@ -45,6 +44,16 @@ export async function writeHandout(
   // A command returns one reply, so each output becomes the attachment of the next.
   const reply = documents.reduce((attachment, document) => ({ ...document, attachment }));
   return { ...reply, onWritten, ...(!origin.isRandom && { facts: () => factsOf(handout) }) };
+}
+
+/**
+ * Returns when the assignment is saved, relative to printing. A first run saves before it prints,
+ * so that an interruption leaves no worksheet without a key. A rerun saves afterwards, so that a
+ * failure leaves the file that fits the old worksheets. Printing a solution saves nothing.
+ */
+function whenToSave({ origin }: Handout, { isSolved }: PrintRequest): 'before' | 'after' | 'never' {
+  if (isSolved) return 'never';
+  return origin.isRerun ? 'after' : 'before';
 }
 
 /** Returns each student's path in the `--split` folder, if there is one. */

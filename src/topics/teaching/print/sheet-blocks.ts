@@ -33,11 +33,11 @@ export function pictureOf(
   return isSparse ? { ...picture, notes: [sheet.texts.diagram.undrawn] } : picture;
 }
 
-/** The format-independent content of one exercise, or of one of its lettered parts. */
-export interface SheetPart {
+/** The format-independent content of one exercise, or of one of its lettered subtasks. */
+export interface SheetBlock {
   /** Names the file of its picture. */
   readonly id: string;
-  /** Empty in all but the first part of an exercise. */
+  /** Empty in all but the first block of an exercise. */
   readonly heading: string;
   /** The heading on later pages, if the exercise needs several. */
   readonly continued: string;
@@ -58,7 +58,7 @@ export interface SheetPart {
   readonly file: string | undefined;
 }
 
-const EMPTY_PART: SheetPart = {
+const EMPTY_BLOCK: SheetBlock = {
   id: 'example',
   heading: '',
   continued: '',
@@ -74,39 +74,43 @@ const EMPTY_PART: SheetPart = {
 };
 
 /**
- * The parts of each exercise, after the example that a sheet for paper starts with.
+ * Returns the blocks of each exercise, after the example that a worksheet for paper starts with.
  * @param inText the names outside diagrams and files, if the format must escape them
  */
-export function partsOf(
+export function blocksOf(
   sheet: Worksheet,
   style: SheetStyle,
   inText = style.naming,
-): readonly (readonly SheetPart[])[] {
+): readonly (readonly SheetBlock[])[] {
   const { texts, student, list } = sheet;
   const isOnPaper = style.answers === 'paper';
   const names = namesInDiagrams(sheet, style);
+
   const exercises = list.tasks.map((task, i) => {
     const exercise = sheet.exercises[i]!;
     const heading = headingOf(sheet, i);
     const margin = [student?.name ?? '', texts.points(task.points)].filter(Boolean);
+
     const onPaper = isOnPaper ? exercise.onPaper?.({ isSolved: style.isSolved, names }) : undefined;
-    const parts = onPaper?.map((it) => paperPart(it, style, inText)) ?? [
-      partOf(exercise, i + 1, sheet, style, inText),
+    const blocks = onPaper?.map((subtask) => paperBlock(subtask, style, inText)) ?? [
+      blockOf(exercise, i + 1, sheet, style, inText),
     ];
-    return parts.map((part, k) => ({
-      ...part,
+
+    return blocks.map((block, k) => ({
+      ...block,
       id: k === 0 ? `${i + 1}` : lineLabel(i + 1, k),
       heading: k === 0 ? heading : '',
       continued: texts.head.continued(heading),
       margin,
-      task: k === 0 ? withOwnText(task, part.task) : part.task,
+      task: k === 0 ? withOwnText(task, block.task) : block.task,
     }));
   });
 
   if (!isOnPaper || style.isSolved || !coversSubject(list.tasks, 'chain')) return exercises;
+
   const pictures = exercises.flat().flatMap(({ picture }) => picture ?? []);
   const hasSpare = pictures.flatMap(cellsIn).some(({ name }) => name === texts.paper.spare);
-  return [[{ ...EMPTY_PART, picture: readingExample(texts, names, { hasSpare }) }], ...exercises];
+  return [[{ ...EMPTY_BLOCK, picture: readingExample(texts, names, { hasSpare }) }], ...exercises];
 }
 
 /** A task's number and title, and its size if the preface does not give it. */
@@ -123,13 +127,14 @@ export function withOwnText({ text = '' }: SheetTask, generated: Prose): Prose {
   return [...own, ...space, ...generated];
 }
 
-function paperPart(
+/** Returns the block for one subtask of an exercise's paper version. */
+function paperBlock(
   { task, picture, room = 0, key = [], solution }: PaperTask,
   { isSolved }: SheetStyle,
   inText: Names | undefined,
-): SheetPart {
+): SheetBlock {
   return {
-    ...EMPTY_PART,
+    ...EMPTY_BLOCK,
     task: prose(task, inText),
     picture,
     // Only the key has marks, and only outside the cells for answers.
@@ -142,29 +147,32 @@ function linesOf(lines: readonly Wording[], names: Names | undefined): readonly 
   return lines.map((it) => prose(it, names)).filter((it) => it.length > 0);
 }
 
-function partOf(
+/** Returns the single block of an exercise that is printed whole. `number` counts from 1. */
+function blockOf(
   exercise: Exercise,
   number: number,
   sheet: Worksheet,
   style: SheetStyle,
   inText: Names | undefined,
-): SheetPart {
+): SheetBlock {
   const { isSolved } = style;
   const named = (text: Wording) => prose(text, inText);
-  const isOnPaper = style.answers === 'paper' || !hasForm(exercise, sheet);
   const task = sheet.list.tasks[number - 1]!;
   const request: Wording = (names) =>
     style.answers === 'paper' ? '' : submissionInstructions(exercise, task, sheet, names);
-  const hasFile = !isOnPaper && (!isSolved || isSolutionPrinted(exercise));
+
+  const hasAnswerLines = style.answers === 'paper' || !hasForm(exercise, sheet);
+  const hasFile = !hasAnswerLines && (!isSolved || isSolutionPrinted(exercise));
   const solution =
     style.answers === 'paper' ? (exercise.answer ?? '') : solutionOf(exercise, sheet);
   const picture = pictureOf(exercise, sheet, style);
+
   return {
-    ...EMPTY_PART,
+    ...EMPTY_BLOCK,
     task: named(exercise.task),
     picture,
     table: tableOf(exercise),
-    lines: isOnPaper ? questionLines(exercise, sheet, style).map(named) : [],
+    lines: hasAnswerLines ? questionLines(exercise, sheet, style).map(named) : [],
     room: isSolved || picture?.kind === 'chain-table' ? 0 : (exercise.room ?? 1),
     words: linesOf([isSolved ? solution : request], inText),
     file: hasFile ? answerForm(exercise, number, sheet, style) : undefined,
@@ -198,7 +206,7 @@ export function isSolutionPrinted({ chain }: Exercise): boolean {
   return chain?.isSolutionPrinted?.() ?? true;
 }
 
-export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
+export function tableOf({ table = [] }: Exercise): SheetBlock['table'] {
   return table.map((cells) => cells.map((it) => prose(it)));
 }
 
