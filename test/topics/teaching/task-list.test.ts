@@ -209,7 +209,7 @@ describe('on paper', () => {
   const exam = (...parts: object[]) =>
     printed(fileWith(parts, { worksheet: WORKSHEET }), '--answers paper --format html');
 
-  slowTest.each([
+  test.each([
     ['15 links', { model: ONE_CRASH }],
     ['10 links', { model: ONE_CRASH, from: '000', to: '110' }],
     ['two pages', { model: { n: 5, f: 2, rounds: 2 }, from: '00000', to: '00000 p0@2 p1@2' }],
@@ -221,12 +221,12 @@ describe('on paper', () => {
     expect(names.filter((name) => name.startsWith('γ'))).toEqual(expected);
   });
 
-  slowTest('a proof of more than 15 links gets ruled lines', async () => {
+  test('a proof of more than 15 links gets ruled lines', async () => {
     const page = await exam({ exercise: 'proof' });
     expect(page.match(/<p class="line"><\/p>/g)?.length).toBeGreaterThan(20);
   });
 
-  slowTest('a spare frame is mentioned only if there is one', async () => {
+  test('a spare frame is mentioned only if there is one', async () => {
     expect(await exam({ exercise: 'missing' })).toContain('use a spare frame');
     expect(await exam({ exercise: 'missing', model: { f: 2 } })).not.toContain('use a spare frame');
   });

@@ -26,6 +26,17 @@ export function markAnswer(
   );
 }
 
+/*
+ * A chain is marked as it is written, and then under other conventions that its author may have
+ * used. The functions below nest in this order, from the outside in:
+ *
+ * 1. `chainConventions` tries other numbers for the rounds.
+ * 2. `numberingConventions` counts the processes from p0 or from p1.
+ * 3. `markInEitherDirection` swaps a part's two ends, for a chain from 100 to 000 where the part
+ *    asks for one from 000 to 100.
+ * 4. `markBetweenEnds` lets a proof of the bound run from 111 to 000.
+ */
+
 function chainConventions(
   attempt: Attempt,
   part: ChainTask,

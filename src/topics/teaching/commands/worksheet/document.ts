@@ -43,6 +43,8 @@ export async function documentOf(
   if (format === 'pdf') return { outcome: 'holds', form, page: html(sheets, style) };
   if (format !== 'markdown')
     return { outcome: 'holds', form, document: WRITERS[format](sheets, style) };
+
+  // The Markdown refers to its figures, so they are written before the caller writes it.
   const { text, pictures } = markdownFiles(sheets, style, output);
   for (const [path, svg] of pictures) await files.write(path, (sink) => sink.write(svg));
   return { outcome: 'holds', form, document: text };
