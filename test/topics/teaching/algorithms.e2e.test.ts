@@ -101,7 +101,7 @@ test('a submission needs manual review if a file that it imports was renamed', a
   expect(marks).toMatchObject({ ada: 'null algorithm.unloadable' });
 });
 
-test('an error costs points only if it is in the algorithm, not in surrounding code', async () => {
+test('an error stays open, whether it is in the algorithm or in surrounding code', async () => {
   const { marks, data, folder } = await grade({
     'hw.json': assignment({ tests: [SMALL] }),
     'in/throws/flood.mjs': module('decide: (v) => v.no.field'),
@@ -117,8 +117,8 @@ test('an error costs points only if it is in the algorithm, not in surrounding c
     'in/empty/flood.mjs': '\n',
   });
   expect(marks).toEqual({
-    throws: '0 algorithm.threw',
-    invalid: '0 algorithm.decision',
+    throws: 'null algorithm.threw',
+    invalid: 'null algorithm.decision',
     demo: 'null algorithm.unloadable',
     'demo too': 'null algorithm.unloadable',
     misnamed: 'null algorithm.shape',
@@ -148,7 +148,7 @@ test('a wrong algorithm needs review if the student also submitted a better one'
     'in/worse file/flood.mjs': wrong,
     'in/worse file/old/flood.mjs': module('rounds: () => 0'),
     'in/worse file/rounds.mjs': 'export const rounds = () => 2;',
-    'in/better export/flood.mjs': module('decide: (v) => v.no.field') + named('second', right),
+    'in/better export/flood.mjs': wrong + named('second', right),
     'in/both right/flood.mjs': named('first', right) + named('second', right),
     'in/both wrong/flood.mjs': named('first', wrong) + named('second', wrong),
     'in/one right/flood.mjs': named('first', right) + named('second', wrong),
@@ -167,6 +167,20 @@ test('a wrong algorithm needs review if the student also submitted a better one'
   expect(data.students.find((it: Graded) => it.name === 'nested').submissions[0].file).toBe(
     'nested/src/flood.mjs',
   );
+});
+
+test('an exception or an invalid result stays open, with 0 points proposed', async () => {
+  const { data } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/throws/flood.mjs': module('decide: (v) => missing(v)'),
+    'in/bigint/flood.mjs': module('decide: (v) => BigInt(v)'),
+    'in/rounds/flood.mjs': module('rounds: () => null.field'),
+    'in/size/flood.mjs': module('supportsSize: () => null.field'),
+    'in/import/flood.mjs': module('', 'null.field;'),
+    'in/syntax/flood.mjs': module('', 'const;'),
+  });
+  const open = { submissions: [{ points: null, proposedPoints: 0 }] };
+  expect(data.students).toMatchObject(new Array(6).fill(open));
 });
 
 test('a timeout that does not recur on a retry costs no points', async () => {

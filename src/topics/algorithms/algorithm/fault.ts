@@ -29,7 +29,7 @@ export type AlgorithmFault = {
   | ShapeFault
   | { readonly code: 'algorithm.rounds'; readonly found: string }
   | { readonly code: 'algorithm.built-in-changed'; readonly name: string }
-  | { readonly code: 'algorithm.size'; readonly reason: string }
+  | SizeFault
   | PropertyFault
   | NotComparableFault
   | ProgramFault
@@ -60,6 +60,14 @@ export interface ShapeFault {
   readonly choices?: readonly string[];
   /** True if `byzantineMessages` failed. */
   readonly isAboutForgeries?: boolean;
+}
+
+/** The algorithm does not support the number of processes and failures. */
+interface SizeFault {
+  readonly code: 'algorithm.size';
+  readonly reason: string;
+  /** Set if `supportsSize` threw, or returned neither a boolean nor a requirement. */
+  readonly isUnanswered?: true;
 }
 
 /** Executions cannot be merged, or the merged search differs from a plain run. */

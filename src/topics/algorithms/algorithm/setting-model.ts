@@ -125,10 +125,13 @@ function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | unde
     if (answer === true) return undefined;
     const needs =
       typeof answer === 'string' ? ` because it requires ${safeSnippet(() => answer)}` : '';
-    return { code, reason: `${algorithm.name} does not support n=${n}, f=${f}${needs}` };
+    const reason = `${algorithm.name} does not support n=${n}, f=${f}${needs}`;
+    const isDeclined = answer === false || typeof answer === 'string';
+    return { code, reason, ...(!isDeclined && { isUnanswered: true }) };
   } catch (error) {
     if (error instanceof AlgorithmFaultError) return error.fault;
-    return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
+    const reason = `supportsSize(${n}, ${f}) throws ${describe(error)}`;
+    return { code, reason, isUnanswered: true };
   }
 }
 

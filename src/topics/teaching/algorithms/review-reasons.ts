@@ -13,15 +13,20 @@ export const REVIEW_REASONS = {
       'submit every file that it needs, and run no code on import (in Python, put it under ' +
       'if __name__ == "__main__":)',
   },
-  environment: {
-    title: 'the algorithm needs a package, a file or an input that is missing',
-    action: 'install or add what it needs, and grade again',
-    hint: 'use only the standard library and the files that you submit',
-  },
-  version: {
-    title: 'the program may need a newer version of its language',
-    action: 'grade again with a newer version, or set the points if it is a mistake',
+  syntax: {
+    title: 'the program has a syntax error',
+    action: 'set the points, or grade again with a newer version if the program needs one',
     hint: 'check the spelling, and use only what this version of the language has',
+  },
+  exception: {
+    title: 'the algorithm throws an exception or exits',
+    action: 'set the points if it is a mistake, or provide what the program needs and grade again',
+    hint: 'correct the error, and use only the standard library and the files that you submit',
+  },
+  result: {
+    title: 'a function does not return a valid result',
+    action: 'set the points if it is a mistake, or adapt the function and grade again',
+    hint: 'return the same types as the starter file does',
   },
   message: {
     title: 'the algorithm sends a message that sameview cannot copy',

@@ -36,7 +36,7 @@ import {
   type RunContext,
   type TestRun,
 } from './evidence.js';
-import { REVIEW_REASONS, reviewOf } from './review-reasons.js';
+import { REVIEW_REASONS, type ReviewReason, reviewOf } from './review-reasons.js';
 
 /** Where a program was run, and the command line that repeats one of its executions. */
 export interface TestContext extends RunContext {
@@ -73,7 +73,8 @@ export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext
   const { cause, assumption } = evidence;
   const { title, action } = reviewOf(cause);
   const { diagnostic } = explained;
-  const runtime = cause === 'version' ? `run with ${context.runtime}` : undefined;
+  const runtime =
+    cause === 'syntax' || cause === 'exception' ? `run with ${context.runtime}` : undefined;
   const detail = assumption?.kind ?? runtime;
   return {
     ...result,
@@ -84,13 +85,22 @@ export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext
       ...(runtime && { message: `${diagnostic.message} (${runtime})` }),
     },
     review: { title: detail ? `${title} (${detail})` : title, action },
-    ...((cause === 'version' || cause === 'message') && { proposed: 'wrong' }),
+    ...(PROPOSES_ZERO.includes(cause) && { proposed: 'wrong' }),
   };
 }
 
+/** The causes for which the program failed, so that it earns nothing unless a review says so. */
+const PROPOSES_ZERO: readonly ReviewReason[] = [
+  'import',
+  'syntax',
+  'exception',
+  'result',
+  'message',
+];
+
 /** Leaves a test open, with the reason, if the tested code may not be what the student meant. */
 export function withDoubts(result: TestResult, tested: TestedCode | undefined): TestResult {
-  const doubt = tested && doubtAbout(result.status, tested);
+  const doubt = tested && doubtAbout(result.proposed ?? result.status, tested);
   if (doubt === undefined) return result;
 
   const { diagnostic } = unproven('no counterexample was found');

@@ -86,7 +86,8 @@ export class Tester {
       if ('tested' in first.run) tested ??= first.run.tested;
       tests.push(await this.#retryIfInconclusive(testCase, first));
     }
-    if (tests.some(({ status }) => status !== 'open')) tested ??= await this.#load(program, part);
+    const hasScore = tests.some(({ status, proposed }) => (proposed ?? status) !== 'open');
+    if (hasScore) tested ??= await this.#load(program, part);
     return { tests: tests.map((it) => withDoubts(it, tested)), others: tested?.others ?? [] };
   };
 
