@@ -183,6 +183,33 @@ test('an exception or an invalid result stays open, with 0 points proposed', asy
   expect(data.students).toMatchObject(new Array(6).fill(open));
 });
 
+test('a build or a backup is the answer only if the programs outside it agree', async () => {
+  const [right, wrong] = [module(), module('rounds: () => 1')];
+  const { marks } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/stale/dist/flood.mjs': right,
+    'in/stale/src/mine.mjs': wrong,
+    'in/wrapped/Archive/old_v1/flood.mjs': right,
+    'in/wrapped/Archive/mine.mjs': wrong,
+    'in/fresh/dist/flood.mjs': right,
+    'in/fresh/src/mine.mjs': right,
+    'in/fresh/src/rounds.mjs': 'export const rounds = () => 2;',
+    'in/alone/build/flood.mjs': right,
+    'in/deeper/old/flood.mjs': wrong,
+    'in/deeper/src/main/flood.mjs': right,
+    'in/draft/src/flood.mjs': right,
+    'in/draft/mine.mjs': wrong,
+  });
+  expect(marks).toEqual({
+    stale: 'null submission.twice',
+    wrapped: 'null submission.twice',
+    fresh: '6',
+    alone: '6',
+    deeper: '6',
+    draft: '6',
+  });
+});
+
 test('a timeout that does not recur on a retry costs no points', async () => {
   const marker = JSON.stringify(join(root, 'has-run'));
   const once = `import fs from 'node:fs';

@@ -1,6 +1,7 @@
 import { readableText } from '../../../support/input/bytes.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../submissions/submission.js';
+import { copyFolderCount } from './copy-folders.js';
 import { DOCUMENT, mayBeAlgorithm } from './source-scan.js';
 import { isLater } from './uploads.js';
 
@@ -18,9 +19,10 @@ export interface CandidateFile {
 }
 
 /**
- * The files with the part's name that are nearest to the top in the latest upload. There are
- * several only if nothing tells them apart. Without such a file, a name that contains the part's
- * counts, such as `king_final.py`. Modification times play no role.
+ * The files with the part's name that are nearest to the top in the latest upload, and if possible
+ * outside folders for builds and backups. There are several only if nothing tells them apart.
+ * Without such a file, a name that contains the part's counts, such as `king_final.py`.
+ * Modification times play no role.
  */
 export async function answersIn(
   files: readonly NamedFile[],
@@ -28,11 +30,11 @@ export async function answersIn(
 ): Promise<readonly CandidateFile[]> {
   const named = files.filter((it) => it.part === part && SOURCE_FILE.test(it.name));
   const exact = named.filter((it) => stemOf(it) === part.toLowerCase());
-  if (exact.length > 0) return readAll(nearestToTop(latest(exact)));
+  if (exact.length > 0) return readAll(nearestToTop(originals(latest(exact))));
   const similarlyNamed = [];
   for (const file of named.filter(({ name }) => !TEST_FILE.test(name)))
     if (couldBeAnswer(await candidateOf(file), part)) similarlyNamed.push(file);
-  return readAll(nearestToTop(latest(similarlyNamed)));
+  return readAll(nearestToTop(originals(latest(similarlyNamed))));
 }
 
 /** The other files that the student may have meant, one at a time. */
@@ -103,6 +105,11 @@ function stemOf({ place }: NamedFile): string {
 
 function latest(files: readonly NamedFile[]): readonly NamedFile[] {
   return files.filter((file) => !files.some((other) => isLater(other, file)));
+}
+
+function originals(files: readonly NamedFile[]): readonly NamedFile[] {
+  const minCount = Math.min(...files.map(copyFolderCount));
+  return files.filter((file) => copyFolderCount(file) === minCount);
 }
 
 function nearestToTop(files: readonly NamedFile[]): readonly NamedFile[] {

@@ -4,7 +4,7 @@ import type { AlgorithmTask } from '../grading/assignment.js';
 import { type Grade, type Marking, simpleMarking } from '../grading/grade.js';
 import { MAX_FILES, tooLarge } from '../submissions/read-files.js';
 import type { PartNames } from '../submissions/sections.js';
-import type { NamedFile } from '../submissions/submission.js';
+import { type NamedFile, SOURCE_FILE } from '../submissions/submission.js';
 import {
   alternativesIn,
   answersIn,
@@ -14,13 +14,14 @@ import {
   possibleAnswerFiles,
 } from './answer-files.js';
 import { type AlgorithmTester, type TestedCandidate, testCandidate } from './candidate.js';
+import { copyFolderCount } from './copy-folders.js';
 import { markForReview } from './review-reasons.js';
 import { currentFiles, realPlace } from './uploads.js';
 
 /**
  * Grades the algorithm for one part among a student's files. The grade is final only if no other
- * file or class in the submission could earn more. Otherwise its status is `open`, which means that
- * the instructor must review it.
+ * file or class in the submission could earn more, and the answer is not an outdated build or
+ * backup. Otherwise its status is `open`, which means that the instructor must review it.
  */
 export async function gradeAlgorithm(
   submitted: readonly NamedFile[],
@@ -45,7 +46,10 @@ export async function gradeAlgorithm(
     return { part, ...markAmbiguous(part, labels) };
   const grade = { ...first.marking, part, file: first.file.path, graded: first.label };
   const alternatives = alternativesOf(tested, alternativesIn(files, part.name, answers), test);
-  const reviewReason = first.status === 'wrong' && (await reviewReasonFor(first, alternatives));
+  const originals = alternativesOf([], originalsOf(first, files, part.name), test);
+  const reviewReason =
+    (first.status === 'wrong' && (await reviewReasonFor(first, alternatives))) ||
+    (first.status !== 'open' && (await outdatedReasonFor(first, originals)));
   if (!reviewReason) return grade;
   const open = markForReview('which-file', 'submission.twice', reviewReason);
   return { ...grade, ...open, faults: (hints) => [...open.faults(hints), ...grade.faults(hints)] };
@@ -87,6 +91,32 @@ async function reviewReasonFor(
   for await (const { label, status, mostCredit, isHelper } of alternatives) {
     if (mostCredit > answer.mostCredit && !isHelper)
       return `${start} ${quote(label)} ${status === 'open' ? 'may do' : 'does'} better`;
+    if (++tried === MAX_CANDIDATES) return `${start} there are too many other files to test`;
+  }
+  return undefined;
+}
+
+/** The programs outside the folder for builds or backups in which the answer lies, if it does. */
+function originalsOf(
+  answer: CandidateFile,
+  files: readonly NamedFile[],
+  part: string,
+): AsyncIterable<CandidateFile> {
+  const isOriginal = (file: NamedFile): boolean =>
+    SOURCE_FILE.test(file.name) && copyFolderCount(file) < copyFolderCount(answer.file);
+  return alternativesIn(files.filter(isOriginal), part, []);
+}
+
+/** Why an answer in a folder for builds or backups may be out of date. */
+async function outdatedReasonFor(
+  answer: TestedCandidate,
+  originals: AsyncIterable<TestedCandidate>,
+): Promise<string | undefined> {
+  const start = `${quote(answer.label)} is in a folder for builds or backups, and`;
+  let tried = 0;
+  for await (const { label, status, mostCredit, isHelper } of originals) {
+    const isSameResult = status === answer.status && mostCredit === answer.mostCredit;
+    if (!isSameResult && !isHelper) return `${start} ${quote(label)} gives another result`;
     if (++tried === MAX_CANDIDATES) return `${start} there are too many other files to test`;
   }
   return undefined;
