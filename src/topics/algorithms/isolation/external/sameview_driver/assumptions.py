@@ -12,8 +12,9 @@ import importlib.util
 import types
 from collections.abc import Iterable, Iterator
 
-from .importer import is_user_path
-from .source import parse
+from .importer import is_user_path, user_modules
+from .source import parse, running_nodes
+from .uncalled import uncalled_definitions
 
 UNDERSTOOD = set(
     "__future__ abc array base64 bisect collections contextlib copy dataclasses enum fractions "
@@ -26,15 +27,21 @@ UNREPEATABLE_BUILT_INS = {"open", "input", "id", "eval", "exec", "__import__"}
 
 
 class Reach:
-    """What the code of these modules, and of the helpers that they import, can reach."""
+    """What the code of these modules, and of the helpers that they import, can reach.
 
-    def __init__(self, modules: Iterable[types.ModuleType]) -> None:
+    `entries` names the functions and classes that sameview calls.
+    """
+
+    def __init__(self, modules: Iterable[types.ModuleType], entries: Iterable[str]) -> None:
         self.paths = [path for it in modules if (path := getattr(it, "__file__", None))]
         self.kinds: dict[str, str] = {}
         """The kind of each assumption, by subject."""
+        imported = [path for it in user_modules() if (path := getattr(it, "__file__", None))]
+        uncalled = uncalled_definitions(map(parse, {*self.paths, *imported}), entries)
         # The loop also visits the helpers that it finds.
         for path in self.paths:
-            self._read(list(running_nodes(parse(path))))
+            statements = [it for it in ast.iter_child_nodes(parse(path)) if it not in uncalled]
+            self._read([node for statement in statements for node in running_nodes(statement)])
 
     @property
     def assumptions(self) -> list[dict[str, str]]:
@@ -78,21 +85,6 @@ class Reach:
                 self.paths += [path] * (path not in self.paths)
                 return True
         return False
-
-
-def running_nodes(node: ast.AST) -> Iterator[ast.AST]:
-    """The nodes outside annotations, and outside the blocks for scripts and type checkers."""
-    yield node
-    skipped = [getattr(node, "annotation", None), getattr(node, "returns", None)]
-    if isinstance(node, ast.If) and is_never_true(ast.unparse(node.test)):
-        skipped += [node.test, *node.body]
-    for child in ast.iter_child_nodes(node):
-        if not any(child is it for it in skipped):
-            yield from running_nodes(child)
-
-
-def is_never_true(test: str) -> bool:
-    return test in ("__name__ == '__main__'", "TYPE_CHECKING", "typing.TYPE_CHECKING")
 
 
 def imports_in(nodes: list[ast.AST]) -> Iterator[tuple[str, str]]:

@@ -9,8 +9,7 @@ import ast
 from collections.abc import Iterable
 
 from . import values
-from .assumptions import running_nodes
-from .source import parse
+from .source import parse, running_nodes
 from .values import Tree
 
 MAKES_SET = {"set", "frozenset", "keys"}

@@ -44,6 +44,8 @@ class Definition:
         self.path, self.module = path, import_file(path)
         self.name = choose_class(self.module, name)
         self.kind = getattr(self.module, self.name)
+        self.entries = {self.name}
+        """The names that have been looked up in the module, and that sameview may call."""
         self.is_named = name is not None
         self.uses_coin = takes_coin(self.kind)
         self.has_roles = not isinstance(self.kind, type)
@@ -76,6 +78,7 @@ class Definition:
         A setting in the class overrides the module's. But the module comes first if the class uses
         the name for a field or a method of a process, or only inherits it from another file.
         """
+        self.entries.add(name)
         holder = self.holder
         owners: list[object] = [self.module, self.kind] if self.has_roles else [self.module]
         if holder is not None:

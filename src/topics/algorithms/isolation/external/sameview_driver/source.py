@@ -10,6 +10,7 @@ from __future__ import annotations
 import ast
 import functools
 import types
+from collections.abc import Iterator
 from typing import Any
 
 from .importer import source_of, user_modules
@@ -141,6 +142,21 @@ def drops_key(use: Use) -> bool:
     key = loop.target.elts[0] if isinstance(loop.target, ast.Tuple) else None
     is_local = not any(isinstance(it, (ast.Global, ast.Nonlocal)) for it in ast.walk(use[-1]))
     return is_local and isinstance(key, ast.Name) and len(uses_in(use[-1], key.id, ())) == 1
+
+
+def running_nodes(node: ast.AST) -> Iterator[ast.AST]:
+    """The nodes outside annotations, and outside the blocks for scripts and type checkers."""
+    yield node
+    skipped = [getattr(node, "annotation", None), getattr(node, "returns", None)]
+    if isinstance(node, ast.If) and is_never_true(ast.unparse(node.test)):
+        skipped += [node.test, *node.body]
+    for child in ast.iter_child_nodes(node):
+        if not any(child is it for it in skipped):
+            yield from running_nodes(child)
+
+
+def is_never_true(test: str) -> bool:
+    return test in ("__name__ == '__main__'", "TYPE_CHECKING", "typing.TYPE_CHECKING")
 
 
 @functools.cache
