@@ -50,7 +50,7 @@ const REMEDIES = {
 
 /**
  * The warnings about unused code that looks like the setting `early` or a required function.
- * @param isRead a last and more costly check, for the few names that would get a warning
+ * @param isRead a last and more costly check, for the few functions that would get a warning
  */
 export function ignoredCode(
   { flags, functions }: UnusedCode,
@@ -58,7 +58,7 @@ export function ignoredCode(
   isRead: (name: string) => boolean = () => false,
 ): readonly CodeWarning[] {
   const remedies = REMEDIES[language];
-  const earlyFlags = flags.filter(({ name }) => isMeantAsEarly(name) && !isRead(name));
+  const earlyFlags = flags.filter(({ name }) => isMeantAsEarly(name));
   const earlyLabels = new Set(earlyFlags.map(({ label }) => label));
   const flagWarnings = [...earlyLabels].map((label) => ({
     reason: `${label} is not the setting "early", so early decisions are ignored`,
@@ -80,7 +80,8 @@ export function ignoredCode(
   return [...flagWarnings, ...functionWarnings];
 }
 
-function isMeantAsEarly(name: string): boolean {
+/** Whether a name suggests the setting `early`, such as `EARLY` or `decidesEarly`. */
+export function isMeantAsEarly(name: string): boolean {
   const words = name.split(/_|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
   const isEarly = (word: string): boolean =>
     word.startsWith('early') || (word.startsWith('e') && editDistance(word, 'early') === 1);

@@ -1,10 +1,39 @@
+import type { AnyNode } from 'acorn';
 import { type Algorithm, FUNCTIONS } from '../../algorithm/algorithm.js';
 import { nodesIn, sourceOfFunction, syntaxOf } from '../../engine/runtime/function-syntax.js';
 import { takesCoinUnasked } from '../../engine/runtime/takes-coin.js';
 import type { CodeWarning, TestedCode } from '../../engine/runtime/tested-code.js';
-import { asyncFunction, type Flag, ignoredCode, OPTIONAL_COIN } from './code-warnings.js';
+import {
+  asyncFunction,
+  type Flag,
+  ignoredCode,
+  isMeantAsEarly,
+  OPTIONAL_COIN,
+} from './code-warnings.js';
 import { isComplete, levelsOf, resemblesAlgorithm } from './exports.js';
 import type { Exports } from './modules.js';
+import { keyName, type Read, readsIn } from './setting-reads.js';
+import type { SourceNames } from './source-names.js';
+
+/** What the text of the user's files shows, in addition to the exported values. */
+interface Sources {
+  /** The main file's top-level variables that are initialised with `true`. */
+  readonly flags: readonly string[];
+  /** The files that may mention a name. */
+  sourcesWith(name: string): readonly SourceNames[];
+}
+
+/** A constant that is true, and the kinds of read that can reach it. */
+interface Constant extends Flag {
+  readonly readBy: readonly Read['kind'][];
+}
+
+const READ_BY = {
+  variable: ['variable'],
+  export: ['variable', 'module-field'],
+  algorithmField: ['module-field', 'this-field'],
+  stateField: ['module-field', 'this-field', 'local-field'],
+} as const satisfies Record<string, Constant['readBy']>;
 
 /** A field of the algorithm or of its class, or an export next to it. */
 interface Definition {
@@ -19,27 +48,35 @@ interface Definition {
  * Finds what a JavaScript module defines in vain, and the pitfalls in its algorithm.
  * @param isNamedByUser whether the user chose the export, so that the exports around it may be
  * another algorithm's functions
- * @param isReadInSource whether the user's files read a name, in functions that are not exported
  */
 export function moduleWarnings(
   algorithm: Algorithm,
   all: Exports,
   isNamedByUser: boolean,
-  isReadInSource: (name: string) => boolean,
+  sources: Sources,
 ): Pick<TestedCode, 'ignored' | 'pitfalls'> {
   const isOtherAlgorithm = isNamedByUser && resemblesAlgorithm(all);
-  const definitions = [
-    ...fieldsOf(algorithm),
-    ...staticFieldsOf(algorithm),
-    ...(isOtherAlgorithm ? [] : exportsNextTo(algorithm, all)),
-  ];
+  const fields = [...fieldsOf(algorithm), ...staticFieldsOf(algorithm)];
+  const exports = isOtherAlgorithm ? [] : exportsNextTo(algorithm, all);
+  const definitions = [...fields, ...exports];
   const words = definitions.flatMap(({ value }) => wordsIn(value));
 
-  const constants = definitions.filter(({ value }) => value === true);
-  const flags: readonly Flag[] = [
-    ...constants.filter(({ name }) => !words.includes(name)),
-    ...flagsInState(algorithm, words),
+  const syntaxes = definitions.flatMap(({ value }) =>
+    typeof value === 'function' ? ((syntaxOf(value) as AnyNode | undefined) ?? []) : [],
+  );
+  const variables = sources.flags.filter((name) => !(name in all) && !(name in algorithm));
+  const constants: readonly Constant[] = [
+    ...constantsAmong(fields, READ_BY.algorithmField),
+    ...constantsAmong(exports, READ_BY.export),
+    ...variables.map((name) => ({ name, label: `the variable ${name}`, readBy: READ_BY.variable })),
+    ...constantsInState(algorithm, syntaxes),
   ];
+  const flags = constants.filter(
+    (constant) => isMeantAsEarly(constant.name) && !isRead(constant, syntaxes, sources),
+  );
+
+  const isReadInSource = (name: string): boolean =>
+    sources.sourcesWith(name).some(({ read }) => read.has(name));
   const functions = definitions.filter(
     ({ name, value }) => typeof value === 'function' && !words.includes(name),
   );
@@ -52,7 +89,7 @@ export function moduleWarnings(
 
 /** What an algorithm that is given as an object, without its source, defines in vain. */
 export function ignoredInObject(algorithm: Algorithm): readonly CodeWarning[] {
-  return moduleWarnings(algorithm, {}, false, () => false).ignored ?? [];
+  return moduleWarnings(algorithm, {}, false, { flags: [], sourcesWith: () => [] }).ignored ?? [];
 }
 
 /** The algorithm's own fields, and the methods of its classes. */
@@ -139,12 +176,42 @@ function isWrapper(code: object): boolean {
   );
 }
 
-/** The fields that `init` sets to true in a process's state, and that nothing else mentions. */
-function flagsInState({ init }: Algorithm, words: readonly string[]): readonly Flag[] {
-  const names = sourceOfFunction(init).match(/[\w$]+(?=\s*:\s*true\b)/g) ?? [];
-  return names
-    .filter((name) => words.indexOf(name) === words.lastIndexOf(name))
-    .map((name) => ({ name, label: `the field ${name} of the state` }));
+function constantsAmong(
+  definitions: readonly Definition[],
+  readBy: Constant['readBy'],
+): readonly Constant[] {
+  return definitions
+    .filter(({ value }) => value === true)
+    .map(({ name, label }) => ({ name, label, readBy }));
+}
+
+/** The fields that `init` sets to true in a process's state, and that nothing else sets. */
+function constantsInState({ init }: Algorithm, functions: readonly AnyNode[]): readonly Constant[] {
+  const assigned = functions.flatMap(nodesIn).map(assignedField);
+  const isTrueField = (node: AnyNode): boolean =>
+    node.type === 'Property' && node.value.type === 'Literal' && node.value.value === true;
+  return nodesIn(syntaxOf(init) ?? {})
+    .filter(isTrueField)
+    .flatMap((node) => assignedField(node) ?? [])
+    .filter((name) => assigned.indexOf(name) === assigned.lastIndexOf(name))
+    .map((name) => ({ name, label: `the field ${name} of the state`, readBy: READ_BY.stateField }));
+}
+
+function assignedField(node: AnyNode): string | undefined {
+  if (node.type === 'Property') return keyName(node.key, node.computed);
+  if (node.type !== 'AssignmentExpression' || node.left.type !== 'MemberExpression')
+    return undefined;
+  return keyName(node.left.property, node.left.computed);
+}
+
+function isRead(
+  { name, readBy }: Constant,
+  functions: readonly AnyNode[],
+  sources: Sources,
+): boolean {
+  const programs = sources.sourcesWith(name).map(({ program }) => program);
+  const reads = [...functions, ...programs].flatMap(readsIn);
+  return reads.some((read) => read.name === name && readBy.includes(read.kind));
 }
 
 function pitfallsIn(algorithm: Algorithm): readonly CodeWarning[] {

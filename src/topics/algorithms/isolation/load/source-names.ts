@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import type { AnyNode } from 'acorn';
+import type { AnyNode, Program } from 'acorn';
 import { FUNCTIONS } from '../../algorithm/algorithm.js';
 
 /** What the text of a module says about its names, whether or not it exports them. */
@@ -8,6 +8,9 @@ export interface SourceNames {
   readonly read: ReadonlySet<string>;
   /** The top-level classes and objects that are written as whole algorithms. */
   readonly algorithms: readonly string[];
+  /** The top-level variables that are initialised with `true`. */
+  readonly flags: readonly string[];
+  readonly program: Program;
 }
 
 /** Scans a module that has been translated to CommonJS. */
@@ -26,7 +29,15 @@ export function sourceNames(code: string): SourceNames {
   const declarations = program.body.flatMap((statement): readonly AnyNode[] =>
     statement.type === 'VariableDeclaration' ? statement.declarations : [statement],
   );
-  return { read, algorithms: declarations.flatMap((node) => algorithmName(node) ?? []) };
+  const algorithms = declarations.flatMap((node) => algorithmName(node) ?? []);
+  const flags = declarations.flatMap((node) => flagName(node) ?? []);
+  return { read, algorithms, flags, program };
+}
+
+function flagName(declaration: AnyNode): string | undefined {
+  if (declaration.type !== 'VariableDeclarator') return undefined;
+  const { id, init } = declaration;
+  return init?.type === 'Literal' && init.value === true ? nameOf(id) : undefined;
 }
 
 /** The children of a node, without the names that it only defines, assigns or exports. */
