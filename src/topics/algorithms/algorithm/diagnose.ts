@@ -97,7 +97,9 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
   'algorithm.property': 'return true, false, or a string that describes the violation',
   'algorithm.not-comparable': 'keep plain data in the state, or try random executions',
   'algorithm.async': 'remove async and await, because all functions must be synchronous',
-  'algorithm.inbox-changed': 'copy the inbox before you modify it: [...inbox]',
+  'algorithm.inbox-changed':
+    'copy a message before you modify it or keep it in the state: structuredClone(message); ' +
+    'to reorder or shorten the inbox, copy it first: [...inbox]',
   'algorithm.message':
     'send only null, booleans, numbers, strings, arrays and plain objects ' +
     '(for a Set, send [...set])',

@@ -145,6 +145,8 @@ export type MisbehaviourFault =
           readonly details?: readonly string[];
           readonly place?: SourcePlace | undefined;
           readonly model?: Model;
+          /** The function that had returned undefined as the state for this call. */
+          readonly statelessAfter?: 'init' | 'receive';
         }
       | { readonly code: 'algorithm.async' }
       | { readonly code: 'algorithm.inbox-changed' }

@@ -25,6 +25,14 @@ export function isAttempt(value: unknown): boolean {
   return functionCount(value) === FUNCTIONS.length || (hasName && resemblesAlgorithm(value));
 }
 
+/** A required function that a value lacks, and the similar name that it has instead. */
+export function misspellingIn(value: unknown): { written: string; required: string } | undefined {
+  const required = FUNCTIONS.find((name) => typeof Object(value)[name] !== 'function');
+  if (required === undefined) return undefined;
+  const written = namesIn(value).find((name) => name !== required && isSpellingOf(name, required));
+  return written === undefined ? undefined : { written, required };
+}
+
 /** Whether a value is a subclass of the class of `instance`, or an instance of such a subclass. */
 export function isSubclass(value: unknown, instance: unknown): boolean {
   const [, base] = levelsOf(instance);
@@ -39,8 +47,12 @@ export function levelsOf(value: unknown): readonly object[] {
 }
 
 function functionCount(value: unknown): number {
-  // An exported table of data may be huge, and its indices are no names.
-  if (Array.isArray(value) || ArrayBuffer.isView(value)) return 0;
-  const names = levelsOf(value).flatMap((level) => Object.getOwnPropertyNames(level));
+  const names = namesIn(value);
   return FUNCTIONS.filter((required) => names.some((name) => isSpellingOf(name, required))).length;
+}
+
+function namesIn(value: unknown): readonly string[] {
+  // An exported table of data may be huge, and its indices are no names.
+  if (Array.isArray(value) || ArrayBuffer.isView(value)) return [];
+  return levelsOf(value).flatMap((level) => Object.getOwnPropertyNames(level));
 }

@@ -34,7 +34,8 @@ export async function performInProcess(task: Task, limits: Limits): Promise<Task
   const child = spawn(process.execPath, [HOST], {
     cwd: limits.workingDirectory,
     detached: true,
-    env: { ...process.env, [MARKER_VARIABLE]: mark },
+    // What the algorithm prints is shown with its control characters escaped, so colours garble it.
+    env: { ...process.env, FORCE_COLOR: undefined, [MARKER_VARIABLE]: mark },
     stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
     windowsHide: true,
   });

@@ -19,8 +19,10 @@ import {
 import { describe, ReturnedPromise, ThrownByAlgorithm } from '../../../algorithm/describe.js';
 import {
   AlgorithmFaultError,
+  type Call,
   type MisbehaviourFault,
   nondeterminism,
+  type ThrownFault,
 } from '../../../algorithm/fault.js';
 import { mutableCopy, NotPlainData, sameData } from '../../../algorithm/message.js';
 import { FabricatedSignature } from '../../../algorithm/messages/signatures.js';
@@ -249,7 +251,15 @@ export class Simulator {
       model,
       ...(details.length > 0 && { details }),
       ...(place && { place }),
+      ...this.#missingStateIn(call),
     };
+  }
+
+  /** Names the function that returned no state for a call, if one did. */
+  #missingStateIn(call: Call): Pick<ThrownFault, 'statelessAfter'> {
+    if (call.function === 'init' || this.#states[call.process] !== undefined) return {};
+    const completedRounds = call.function === 'decide' ? call.round : call.round - 1;
+    return { statelessAfter: completedRounds === 0 ? 'init' : 'receive' };
   }
 
   #simulate(

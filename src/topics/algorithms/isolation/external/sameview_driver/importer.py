@@ -6,6 +6,7 @@ import codecs
 import functools
 import importlib.util
 import os
+import pathlib
 import sys
 import types
 from importlib import machinery
@@ -50,7 +51,7 @@ def run_file(name: str, path: str) -> types.ModuleType:
     try:
         exec(compiled(path), vars(module))
     except BaseException as error:
-        raise raised(error, "unloadable", import_hint(error)) from None
+        raise raised(error, "unloadable", import_hint(error, path)) from None
     finally:
         end_if_forked()
     return module
@@ -83,14 +84,29 @@ LOADERS = (
 )
 
 
-def import_hint(error: BaseException) -> str:
+def import_hint(error: BaseException, path: str) -> str:
     if isinstance(error, ModuleNotFoundError):
         if sys.platform == "emscripten":
             return "the playground has only the standard library; install sameview to use packages"
+        if root := folder_above(path, error.name or ""):
+            return (
+                "Python looks for modules in the file's own folder, so import from there, or set "
+                f"the environment variable PYTHONPATH to {root}"
+            )
         return f"install it for {sys.executable}, or choose another interpreter with --python"
     if isinstance(error, (EOFError, SystemExit)):
         return 'move the script\'s main code under: if __name__ == "__main__":'
     return ""
+
+
+def folder_above(path: str, module: str) -> str | None:
+    """The nearest folder above the file's own that has a module or package with this name."""
+    if not module.isidentifier():
+        return None
+    for folder in pathlib.Path(path).absolute().parent.parents:
+        if (folder / f"{module}.py").is_file() or any((folder / module).glob("*.py")):
+            return str(folder)
+    return None
 
 
 def user_modules() -> list[types.ModuleType]:
