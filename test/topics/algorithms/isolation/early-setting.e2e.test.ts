@@ -31,7 +31,6 @@ test.each([
   ['a string', esm(EXPORTED, 'decide(s) { throw new Error("early"); }')],
   ['nothing, in a module', esm(DECLARED)],
   ['a comment, in CommonJS', cjs(DECLARED, 'decide() { /* early */ }')],
-  ['the state, as well as the algorithm', cjs('', 'EARLY: true, decide: (s) => s.EARLY')],
 ])('a misplaced early is an error if its name is also used by %s', async (_, file) => {
   expect(await errorOf(file)).toMatch(/early is not the setting "early"/i);
 });

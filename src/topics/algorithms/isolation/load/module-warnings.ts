@@ -31,8 +31,7 @@ interface Constant extends Flag {
 const READ_BY = {
   variable: ['variable'],
   export: ['variable', 'module-field'],
-  algorithmField: ['module-field', 'this-field'],
-  stateField: ['module-field', 'this-field', 'local-field'],
+  field: ['module-field', 'local-field'],
 } as const satisfies Record<string, Constant['readBy']>;
 
 /** A field of the algorithm or of its class, or an export next to it. */
@@ -66,7 +65,7 @@ export function moduleWarnings(
   );
   const variables = sources.flags.filter((name) => !(name in all) && !(name in algorithm));
   const constants: readonly Constant[] = [
-    ...constantsAmong(fields, READ_BY.algorithmField),
+    ...constantsAmong(fields, READ_BY.field),
     ...constantsAmong(exports, READ_BY.export),
     ...variables.map((name) => ({ name, label: `the variable ${name}`, readBy: READ_BY.variable })),
     ...constantsInState(algorithm, syntaxes),
@@ -194,7 +193,7 @@ function constantsInState({ init }: Algorithm, functions: readonly AnyNode[]): r
     .filter(isTrueField)
     .flatMap((node) => assignedField(node) ?? [])
     .filter((name) => assigned.indexOf(name) === assigned.lastIndexOf(name))
-    .map((name) => ({ name, label: `the field ${name} of the state`, readBy: READ_BY.stateField }));
+    .map((name) => ({ name, label: `the field ${name} of the state`, readBy: READ_BY.field }));
 }
 
 function assignedField(node: AnyNode): string | undefined {

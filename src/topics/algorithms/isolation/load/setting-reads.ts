@@ -3,8 +3,8 @@ import type { AnyNode } from 'acorn';
 /** A place where code reads a variable of its module, or a field. */
 export interface Read {
   readonly name: string;
-  /** For a field, this is where the object comes from. A state comes from a local variable. */
-  readonly kind: 'variable' | 'module-field' | 'this-field' | 'local-field';
+  /** For a field, this is where the object comes from. A state and `this` are local. */
+  readonly kind: 'variable' | 'module-field' | 'local-field';
 }
 
 /** A node, and the variables that the functions and blocks around it declare. */
@@ -52,7 +52,6 @@ function readsAt({ node, locals }: Scoped): readonly Read[] {
 
 function fieldKind(object: AnyNode, locals: ReadonlySet<string>): Read['kind'] {
   if (object.type === 'MemberExpression') return fieldKind(object.object, locals);
-  if (object.type === 'ThisExpression') return 'this-field';
   const isOfModule = object.type === 'Identifier' && !locals.has(object.name);
   const isImport = object.type === 'CallExpression' && isNamed(object.callee, 'require');
   return isOfModule || isImport ? 'module-field' : 'local-field';
