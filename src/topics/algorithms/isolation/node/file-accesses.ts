@@ -4,10 +4,10 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { BroadcastChannel } from 'node:worker_threads';
 import type { FileAccess } from '../../algorithm/limits.js';
-import { EXTENSIONS, IMPORT_LOOKUPS, type ImportLookup } from './module-reader.js';
+import { EXTENSIONS, IMPORT_LOOKUPS, type ImportLookup, isPath } from './module-resolver.js';
 import { FILE_CHANNEL } from './worker-messages.js';
 
-type TsconfigLookups = typeof import('./tsconfig-lookups.js');
+type TsconfigLookups = typeof import('./tsconfig.js');
 type Report = (kind: FileAccess['kind'], path: unknown) => void;
 
 /** The functions of `node:fs` that take a path first. Each may also have a `Sync` variant. */
@@ -35,7 +35,7 @@ export async function reportFileAccesses(): Promise<(access: FileAccess) => void
 
   observeFs(report);
   // get-tsconfig keeps the functions that `node:fs` has when it is loaded.
-  const tsconfig = await import('./tsconfig-lookups.js');
+  const tsconfig = await import('./tsconfig.js');
   observeRequire(report, tsconfig);
   observeLookups(report, tsconfig);
   return ({ kind, path }) => report(kind, path);
@@ -86,34 +86,32 @@ function observeRequire(report: Report, tsconfig: TsconfigLookups): void {
       }
     }
   });
-  beforeCalls(Module.prototype, 'load', ([file]) =>
-    reportSettings(report, tsconfig, dirname(String(file))),
-  );
+  beforeCalls(Module.prototype, 'load', ([file]) => reportSettings(report, tsconfig, String(file)));
 }
 
 /** Reports where esbuild looks for an import: the path, its aliases, and the settings above it. */
 function observeLookups(report: Report, tsconfig: TsconfigLookups): void {
   IMPORT_LOOKUPS.subscribe((message) => {
-    const { name, folder } = message as ImportLookup;
-    const isPath = name.startsWith('.') || isAbsolute(name);
-    const paths = isPath
+    const { name, from } = message as ImportLookup;
+    const folder = dirname(from);
+    const paths = isPath(name)
       ? [resolve(folder, name)]
-      : [join(folder, 'node_modules', name), ...tsconfig.aliasTargets(name, folder)];
+      : [join(folder, 'node_modules', name), ...tsconfig.aliasTargets(name, from)];
     for (const path of paths) {
       const stem = path.replace(/\.[cm]?js$/, '');
       for (const extension of ['', ...EXTENSIONS]) {
         report('read', stem + extension);
         report('read', join(stem, `index${extension}`));
       }
-      reportSettings(report, tsconfig, dirname(path));
+      reportSettings(report, tsconfig, path);
     }
   });
 }
 
-function reportSettings(report: Report, tsconfig: TsconfigLookups, start: string): void {
+function reportSettings(report: Report, tsconfig: TsconfigLookups, file: string): void {
   // Reading a tsconfig.json and the files that it extends reports them.
-  tsconfig.nearestTo(start);
-  for (let folder = start; folder !== dirname(folder); folder = dirname(folder)) {
+  tsconfig.readableTsconfigOf(file);
+  for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder)) {
     report('read', join(folder, 'package.json'));
   }
 }

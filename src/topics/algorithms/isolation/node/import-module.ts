@@ -33,12 +33,16 @@ export async function importModule(
   const factories = modules.map(({ file, code, map = '' }) =>
     compileModule({ file, ...(isForDebugger ? onSourceLines({ code, map }) : { code, map }) }),
   );
+  const unread = (name: string, from: string) =>
+    missing.find((it) => it.name === name && it.from === from);
   const external = (name: string, from: string): unknown => {
-    const { file = name, error } = missing.find((it) => it.name === name && it.from === from) ?? {};
-    if (error && !Module.isBuiltin(name) && !isSameview(name)) throw new Error(error);
+    const { file = name, error, code } = unread(name, from) ?? {};
+    if (error) throw Object.assign(new Error(error), { code });
     return createRequire(isSameview(name) ? import.meta.url : from)(file);
   };
-  const run = () => runModules(modules, factories, external);
+  const locate = (name: string, from: string): string | undefined =>
+    isSameview(name) || unread(name, from) ? undefined : createRequire(from).resolve(name);
+  const run = () => runModules(modules, factories, external, locate);
   return { exports: run(), modules, instantiate: () => silently(run) };
 }
 
@@ -52,9 +56,11 @@ export async function translate(
   let bytes = 0;
   const isOwn = (file: string): boolean => {
     root ??= file;
+    if (Module.isBuiltin(file)) return false;
     return !file.endsWith('.node') && [undefined, packageOf(root)].includes(packageOf(file));
   };
   const isSmall = (file: string): boolean => {
+    if (Module.isBuiltin(file)) return false;
     if (!isOwn(file)) bytes += statSync(file).size;
     return bytes < maxBytes && !file.endsWith('.node');
   };

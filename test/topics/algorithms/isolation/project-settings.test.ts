@@ -1,0 +1,84 @@
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { importModule } from '../../../../src/topics/algorithms/isolation/node/import-module.js';
+import { sharedFolder, writerIn } from '../../../folder.js';
+
+type Files = Readonly<Record<string, string | object>>;
+
+const root = sharedFolder();
+
+/** The default export of the first file. */
+async function exported(files: Files): Promise<unknown> {
+  const folder = mkdtempSync(join(root, 'project-'));
+  const [main = ''] = Object.entries(files).map(([path, text]) => writerIn(folder)(path, text));
+  const { exports } = await importModule(main, folder, { translations: new Map() });
+  return exports['default'];
+}
+
+const ONE = 'export default 1;';
+const FROM_ALIAS = "export { default } from '@/b';";
+const ALIASES = { compilerOptions: { paths: { '@/*': ['./lib/*'] } } };
+
+test.each<[string, Files]>([
+  ['a blank tsconfig.json', { 'a.ts': ONE, 'tsconfig.json': '// nothing\n' }],
+  ['JavaScript next to a missing base', { 'a.mjs': ONE, 'tsconfig.json': { extends: 'gone' } }],
+  ['an alias in jsconfig.json', { 'a.mjs': FROM_ALIAS, 'lib/b.js': ONE, 'jsconfig.json': ALIASES }],
+  [
+    'an alias in require',
+    {
+      'a.cjs': "module.exports = require('@/b').default;",
+      'lib/b.ts': ONE,
+      'tsconfig.json': ALIASES,
+    },
+  ],
+  [
+    'an alias in one of the references',
+    {
+      'a.ts': FROM_ALIAS,
+      'lib/b.ts': ONE,
+      'tsconfig.json': { files: [], references: [{ path: './other' }, { path: './app.json' }] },
+      'other/tsconfig.json': { references: [{ path: '..' }] },
+      'app.json': ALIASES,
+    },
+  ],
+  [
+    'a type from a declaration file',
+    { 'a.ts': `export { T } from './b'; ${ONE}`, 'b.d.ts': 'export type T = 1;' },
+  ],
+  [
+    'a built-in module in the imports of package.json',
+    {
+      'a.mjs': "import { sep } from '#path'; export default sep.length;",
+      'package.json': { imports: { '#path': 'path' } },
+    },
+  ],
+  [
+    'a folder with the stem of an .mjs file',
+    { 'a.ts': "export { default } from './b';", 'b/index.ts': ONE, 'b.mjs': 'export default 2;' },
+  ],
+])('a project loads with %s', async (_, files) => {
+  expect(await exported(files)).toBe(1);
+});
+
+test.each<[string, Files, RegExp]>([
+  ['base', { 'tsconfig.json': { extends: 'gone' } }, /tsconfig\.json extends 'gone', which cannot/],
+  ['reference', { 'tsconfig.json': { references: [{ path: './gone' }] } }, /'\.\/gone' in "refer/],
+  ['brace', { 'tsconfig.json': '{ "compilerOptions": {' }, /tsconfig\.json:1:\d+/],
+])('a missing %s in tsconfig.json is an error', async (_, files, reason) => {
+  await expect(exported({ 'a.ts': ONE, ...files })).rejects.toThrow(reason);
+});
+
+test('a value cannot be imported from a declaration file', async () => {
+  const files = {
+    'a.ts': "import { x } from './b'; export default x;",
+    'b.d.ts': 'export declare const x: 1;',
+  };
+  await expect(exported(files)).rejects.toThrow(/No matching export in ".*b\.d\.ts"/);
+});
+
+test('a closure that keeps its name is created without a call', async () => {
+  const code =
+    'export default () => { const f = () => 1; function g() {} class C { h = () => 1 } };';
+  expect(String(await exported({ 'a.mjs': code }))).not.toContain('__name');
+});
