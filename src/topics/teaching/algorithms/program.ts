@@ -28,7 +28,7 @@ export async function programOf(
     if (read?.kind !== 'bytes') continue;
     size += read.bytes.length;
     if (size > MAX_TEXT_MIB * 2 ** 20)
-      return SOURCE_FILE.test(path) ? undefined : { main: pathOf(main), files };
+      return isEssential(path) ? undefined : { main: pathOf(main), files };
     files.set(path, read.bytes);
     // A name such as data-1.txt may be the student's own, and not the platform's.
     const { name, unnumberedName } = file.origin ?? {};
@@ -42,10 +42,15 @@ function sortByPriority(main: NamedFile, files: readonly NamedFile[]): readonly 
   const rootOf = ({ path, place }: NamedFile): string =>
     path.split('/').slice(0, -place.split('/').length).join('/');
   const rankOf = (file: NamedFile): number => {
-    const kind = SOURCE_FILE.test(file.name) ? 0 : DOCUMENT.test(file.name) ? 4 : 2;
+    const kind = isEssential(file.name) ? 0 : DOCUMENT.test(file.name) ? 4 : 2;
     return file === main ? -1 : kind + Number(rootOf(file) !== rootOf(main));
   };
   return files.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Source files, and the settings that decide what they mean. */
+function isEssential(path: string): boolean {
+  return SOURCE_FILE.test(path) || /(?:^|\/)(?:package|tsconfig[^/]*)\.json$/.test(path);
 }
 
 function pathOf({ place }: NamedFile): string {
