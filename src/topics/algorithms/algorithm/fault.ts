@@ -62,7 +62,7 @@ export interface ShapeFault {
   readonly isAboutForgeries?: boolean;
 }
 
-/** The algorithm does not support the number of processes and failures. */
+/** The algorithm does not support the number of processes and failures. @inline */
 interface SizeFault {
   readonly code: 'algorithm.size';
   readonly reason: string;
