@@ -80,5 +80,7 @@ test('a value cannot be imported from a declaration file', async () => {
 test('a closure that keeps its name is created without a call', async () => {
   const code =
     'export default () => { const f = () => 1; function g() {} class C { h = () => 1 } };';
-  expect(String(await exported({ 'a.mjs': code }))).not.toContain('__name');
+  const translated = String(await exported({ 'a.mjs': code }));
+  expect(translated).toContain('function g()');
+  expect(translated).not.toContain('__name');
 });
