@@ -3,7 +3,7 @@ import type { Code } from '../../src/support/input/codes.js';
 /**
  * A file, and what `sameview check` must say of it. `rejected` (exit 1): it is a chain, or the
  * beginning of one, and is false or answers another question; `unfinished` (exit 1): it only has
- * other ends than it should; `invalid` (exit 2): it is no chain, so nothing was judged; `accepted`
+ * other ends than it should; `invalid` (exit 2): it is no chain, so nothing was checked; `accepted`
  * (exit 0): it is one, so many links long, however odd it looks.
  */
 export type Case = Refused | Accepted;

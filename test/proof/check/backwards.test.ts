@@ -110,7 +110,7 @@ law(
   ],
   { numRuns: draws(1600) },
 )(
-  'a finished chain from all 1 to all 0 is a proof, and any other is judged like its mirror image',
+  'a finished chain from all 1 to all 0 is a proof, and any other is like its mirror image',
   async (model, spoiler, [requirements, allowsProof], mode, first) => {
     const lines = linesOf(backwardsSteps(model), first);
     const edited = spoiler ? spoiler[0](lines, 1 + (spoiler[1] % (lines.length - 1))) : lines;

@@ -72,7 +72,7 @@ slowTest('verify reads on after a gap in a text that is too long to read twice',
 describe('a text that is an argument', () => {
   const FRAGMENT = '000 ~p1 000 p0@1-p2';
 
-  test('is judged as a file if it has a header or a model line', async () => {
+  test('is checked as a file if it has a header or a model line', async () => {
     for (const text of [DRAFT, `n=3 f=1\n${FRAGMENT}`]) {
       expect(await verdictOf(['check', text])).toBe('unfinished ends 1');
       expect(await check(text)).toMatchObject({ verdict: 'unfinished', shortfalls: ['ends'] });

@@ -32,7 +32,7 @@ export function markAnswer(
  *
  * 1. `chainConventions` tries other numbers for the rounds.
  * 2. `numberingConventions` counts the processes from p0 or from p1.
- * 3. `markInEitherDirection` swaps a part's two ends, for a chain from 100 to 000 where the part
+ * 3. `markInEitherDirection` swaps a part's two ends, for a chain from 100 to 000 if the part
  *    asks for one from 000 to 100.
  * 4. `markBetweenEnds` lets a proof of the bound run from 111 to 000.
  */
