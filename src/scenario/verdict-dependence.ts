@@ -25,6 +25,10 @@ export function dependsOnVerdicts(
 
   const { result = {}, json, stdout = [] } = scenario.expect;
   const exit = expectedExit(scenario.expect);
+  // A usage error has the exit code of an unreadable proof, but has no facts about the proof.
+  const statesFacts = Object.keys(result).length > 0 || json !== undefined;
+  if (exit > 1 && !statesFacts) return false;
+
   switch (name) {
     case 'check':
     case 'verify': {
@@ -39,7 +43,7 @@ export function dependsOnVerdicts(
       // These commands succeed in showing a false link, so only their facts have the verdict.
       return 'status' in result || 'verdict' in result || exit !== 0;
     case 'grade':
-      return Object.keys(result).length > 0 || json !== undefined || stdout.length > 0;
+      return statesFacts || stdout.length > 0;
     default:
       return false;
   }

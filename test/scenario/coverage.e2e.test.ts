@@ -145,6 +145,9 @@ test.each([
   ['view p.chain 000', {}, false],
   ['check p.chain --help', {}, false],
   ['check p.chain --no-such-option', { exit: 2 }, false],
+  ['check p.chain -n 3 -f 1..3', { exit: 2 }, false],
+  ['draw p.chain --link 99', { exit: 2 }, false],
+  ['check p.chain', { result: { verdict: 'invalid' } }, true],
   ['check .', { exit: 1 }, false],
   ['check p.chain | check -n 3 -f 1 --strategy textbook', {}, false],
 ])('"%s" with the expectation %j checks the proof: %s', async (run, expected, isChecked) => {
