@@ -10,7 +10,7 @@ export function copyFolderCount({ place }: NamedFile): number {
 }
 
 const COPY_WORDS: ReadonlySet<string> = new Set([
-  ...['dist', 'build', 'built', 'out', 'output', 'target', 'compiled'],
+  ...['dist', 'build', 'built', 'lib', 'out', 'output', 'target', 'compiled'],
   ...['old', 'older', 'backup', 'backups', 'bak', 'copy', 'archive', 'previous', 'tmp', 'temp'],
 ]);
 
