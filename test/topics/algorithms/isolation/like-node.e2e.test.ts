@@ -28,6 +28,8 @@ law([projects], { numRuns: draws(240) })(
     const expected = resultInNode(project);
     if (!premise(expected !== undefined)) return;
 
+    // Sloppy code in an earlier project has set this variable.
+    Reflect.deleteProperty(globalThis, 'shared');
     const options = { translations: new Map() };
     const { exports } = await importModule(`./${project.main}`, written(project), options);
     expect(JSON.stringify(exportsOf(exports)['result'])).toBe(expected);

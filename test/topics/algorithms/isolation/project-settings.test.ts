@@ -62,11 +62,28 @@ test.each<[string, Files]>([
 });
 
 test.each<[string, Files, RegExp]>([
-  ['base', { 'tsconfig.json': { extends: 'gone' } }, /tsconfig\.json extends 'gone', which cannot/],
-  ['reference', { 'tsconfig.json': { references: [{ path: './gone' }] } }, /'\.\/gone' in "refer/],
+  ['base', { 'tsconfig.json': '{\n"extends": "gone" }' }, /tsconfig\.json:2 extends 'gone'/],
+  [
+    'reference',
+    { 'tsconfig.json': { references: [{ path: './gone' }] } },
+    /json:\d+ has '\.\/gone' in "refer/,
+  ],
   ['brace', { 'tsconfig.json': '{ "compilerOptions": {' }, /tsconfig\.json:1:\d+/],
 ])('a missing %s in tsconfig.json is an error', async (_, files, reason) => {
   await expect(exported({ 'a.ts': ONE, ...files })).rejects.toThrow(reason);
+});
+
+test('a syntax error on the first line of TypeScript has its own column', async () => {
+  await expect(exported({ 'a.ts': 'export default );' })).rejects.toThrow(/a\.ts:1:16/);
+});
+
+test('with "strict", a function in a block does not replace one outside it', async () => {
+  const files = {
+    'a.ts':
+      'function g() { return 1; } export default (() => { { function g() {} } return g(); })();',
+    'tsconfig.json': { compilerOptions: { strict: true } },
+  };
+  expect(await exported(files)).toBe(1);
 });
 
 test('a value cannot be imported from a declaration file', async () => {

@@ -21,6 +21,11 @@ const PROBES = [
   '(() => { class A { x = 1; } class B extends A { x; } return new B().x ?? "redefined"; })()',
   '`it\'s // not\nrequire("./broken.cjs")`',
   'Symbol.name',
+  '(function () { return typeof this; })()',
+  '(function (first) { arguments[0] = 2; return first; })(1)',
+  '(() => { { function hoisted() {} } return typeof hoisted; })()',
+  '(() => { try { const number = 1; number.field = 1; return "ignored"; } catch {} })()',
+  '(() => { const o = { a: {} }; [o.a.b, ...(0, o).c] = [1, 2]; o.a.b++; delete o?.d; return o; })()',
 ];
 
 const COMMONJS_PROBES = [
@@ -32,6 +37,7 @@ const COMMONJS_PROBES = [
   '(() => { try { undeclared = 1; return delete globalThis.undeclared; } catch {} })()',
   'require.main === module && [import("./waits.mjs"), require("./broken.cjs")]',
   'require("dual").kind',
+  '(() => { try { shared = (globalThis.shared ?? 0) + 1; } catch {} return globalThis.shared; })()',
 ];
 
 const FIXED_FILES = {

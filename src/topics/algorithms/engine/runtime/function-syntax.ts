@@ -46,10 +46,14 @@ export function syntaxOf(code: object): FunctionNode | undefined {
 
 /** A node and all its descendants, each before its children. */
 export function nodesIn(root: object): readonly AnyNode[] {
-  const children = Object.values(root)
+  return [root as AnyNode, ...childrenOf(root).flatMap(nodesIn)];
+}
+
+/** The nodes directly below a node. */
+export function childrenOf(node: object): readonly AnyNode[] {
+  return Object.values(node)
     .flat()
     .filter((it): it is AnyNode => typeof it?.type === 'string');
-  return [root as AnyNode, ...children.flatMap(nodesIn)];
 }
 
 /** Whether an identifier with a matching name occurs anywhere in the node. */

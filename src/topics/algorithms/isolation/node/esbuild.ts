@@ -24,7 +24,19 @@ export function using(tsconfig: string | undefined): Config {
   return tsconfig === undefined ? { tsconfigRaw: {} } : { tsconfig };
 }
 
+/** The comment tells this directive from one that the user wrote. */
+const STRICT = "'use strict';/* tsc */";
+
+/**
+ * Adds the directive that tsc adds to TypeScript, on the first line of code. With only `strict` in
+ * tsconfig.json, esbuild would still hoist a function out of its block, as in sloppy mode.
+ */
+export function asStrict(source: string): string {
+  return source.replace(/^(#!.*\r?\n)?/, `$&${STRICT}`);
+}
+
 export function described({ text, location }: Message): string {
   if (!location) return text;
-  return `${text} at ${resolve(location.file)}:${location.line}:${location.column + 1}`;
+  const added = location.lineText.startsWith(STRICT) ? STRICT.length : 0;
+  return `${text} at ${resolve(location.file)}:${location.line}:${location.column - added + 1}`;
 }

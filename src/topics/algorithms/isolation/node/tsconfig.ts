@@ -46,7 +46,8 @@ function readProject(path: string): TsConfigResult {
     if (!(error instanceof Error)) throw error;
     const missing = /^File '(.*)' not found/.exec(error.message)?.[1];
     if (missing === undefined) throw new Error(`cannot read ${path}: ${error.message}`);
-    throw new Error(`${path} extends '${missing}', which cannot be found, so install or add it`);
+    const place = placeOf('extends', path);
+    throw new Error(`${place} extends '${missing}', which cannot be found, so install or add it`);
   }
 }
 
@@ -59,12 +60,20 @@ function referredProjects(root: TsConfigResult): readonly TsConfigResult[] {
       const target = resolve(dirname(path), reference.path);
       const file = target.endsWith('.json') ? target : join(target, 'tsconfig.json');
       if (!existsSync(file)) {
-        throw new Error(`${path} has '${reference.path}' in "references", which cannot be found`);
+        const place = placeOf(reference.path, path);
+        throw new Error(`${place} has '${reference.path}' in "references", which cannot be found`);
       }
       if (!projects.has(file)) projects.set(file, readProject(file));
     }
   }
   return [...projects.values()].slice(1);
+}
+
+/** The path of a JSON file, with the line on which a key or string first occurs. */
+function placeOf(text: string, path: string): string {
+  const lines = readFileSync(path, 'utf8').split('\n');
+  const index = lines.findIndex((line) => line.includes(JSON.stringify(text)));
+  return index < 0 ? path : `${path}:${index + 1}`;
 }
 
 /** tsc accepts a file that has at most comments, but esbuild does not. */

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Algorithm } from '../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import { phaseKing } from '../../../../../src/topics/algorithms/algorithm/bundled/byzantine/phase-king.js';
 import { eig } from '../../../../../src/topics/algorithms/algorithm/bundled/crash/eig.js';
@@ -164,6 +164,21 @@ test.each([
     const algorithm = await floodMin('let N;', `${init}, decide: (v) => (N === 5 ? v : 0)`);
     const result = refute(algorithm, { n: 5, f: 3 });
     expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
+  },
+);
+
+test.each([
+  ['n', { kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] }],
+  ['p', { sideEffects: { changes: 'globalThis.undeclared' } }],
+])(
+  'a global that sloppy code sets to %s in init is like a module variable',
+  async (value, expected) => {
+    onTestFinished(() => void Reflect.deleteProperty(globalThis, 'undeclared'));
+    const source = floodMinSource('', `init(p, n, f, v) { undeclared = ${value}; return v; }`);
+    const file = write(`sloppy-${value}.cjs`, source.replace('export default', 'module.exports ='));
+    const result = await loadAlgorithm(file, folder);
+    const algorithm = result.kind === 'loaded' ? result.algorithm : expect.fail(result.kind);
+    expect(refute(algorithm, { n: 3, f: 1 })).toMatchObject(expected);
   },
 );
 
