@@ -67,7 +67,7 @@ export function rosterOf(
     moodleStudents && i === 0 ? undefined : fieldOf(it, layout),
   );
   const all = rows.map((row, i) => ({
-    ...entryOf(withoutPrefixes(row, layout), fields, table.separator),
+    ...entryOf(withoutPrefixes(row, layout), fields),
     ...moodleStudents?.[i],
   }));
   const isEnrolled = (it: Student): boolean =>
@@ -146,6 +146,11 @@ const FIELDS = new Map<string, RosterField>([
     .flatMap(([field, headers]) => headers.map((it) => [it, field as RosterField] as const)),
 ]);
 
+/** Whether a column title identifies students. Every kind of table has such a column. */
+export function isKnownColumn(header: string): boolean {
+  return fieldOf(header) !== undefined;
+}
+
 function fieldOf(header: string, layout?: RosterLayout): RosterField | undefined {
   const key = keyOf(header);
   return layout && Object.hasOwn(layout.columns, key) ? layout.columns[key] : FIELDS.get(key);
@@ -190,9 +195,7 @@ function withoutPrefixes(row: SavedRow, layout: RosterLayout | undefined): Saved
 }
 
 /** Reads one student's row. `fields` says what each column holds. */
-function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {
-  // A single-column table has no separator, so the comma is part of a name: "Lovelace, Ada".
-  const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
+function entryOf(row: SavedRow, fields: readonly (RosterField | undefined)[]) {
   const valuesOf = (field: RosterField) =>
     fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);
   // GitHub Classroom's identifier is an ID if it has a digit or an @, and otherwise a name.
@@ -236,8 +239,8 @@ function firstFault(
         `${quote(variant)} is not a variant`,
         `write a letter, or 1 to ${MAX_STUDENTS}`,
       );
-    // Spreadsheets round long numbers, as in 1.23E+11.
-    if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
+    // Spreadsheets round long numbers, as in 1.23E+11 or 2E+11.
+    if (/^\d(?:[.,]\d+)?E\+\d+$/i.test(number ?? ''))
       return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
     const identifier = participant ?? account ?? number ?? logins?.[0];
     const key = JSON.stringify([name, identifier]);

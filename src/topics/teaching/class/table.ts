@@ -1,9 +1,5 @@
-import { type Invalid, invalid, toInvalid } from '../../../support/input/diagnostic.js';
-import type { Decoded } from '../../../support/input/encoding/encoding.js';
-import { withoutWrappers } from '../../../support/input/pasted-text.js';
-import { Reading } from '../../../support/input/reading.js';
+import { type Invalid, invalid } from '../../../support/input/diagnostic.js';
 import { type CsvCell, withoutFormulas } from '../../../support/text/escape.js';
-import { decodeSavedText, notText } from './decode-text.js';
 
 /** A CSV file, without its empty rows. */
 export interface SavedTable {
@@ -20,58 +16,6 @@ export interface SavedRow {
 
 /** Maximum class size. */
 export const MAX_STUDENTS = 5000;
-
-/** Maximum number of rows, including empty ones. */
-const MAX_ROWS = 3 * MAX_STUDENTS;
-
-/** Reads a table as spreadsheets save it: with commas, semicolons or tabs. */
-export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid> {
-  const saved = notText(bytes, 'CSV') ?? (await decodeTable(bytes));
-  if (saved.kind === 'invalid') return saved;
-  const text = withoutWrappers(saved.text, new Reading()).replace(/^sep=.$/im, '');
-  const separator = separatorOf(text);
-  // This build also runs in the playground.
-  const { parse, CsvError } = await import('csv-parse/browser/esm/sync');
-  const rows: SavedRow[] = [];
-  let count = 0;
-  const next = () => ({ line: (rows.at(-1)?.line ?? 0) + 1, column: 1 });
-  try {
-    parse(withoutTrailingEmptyRows(text), {
-      delimiter: separator,
-      record_delimiter: '\n',
-      relax_column_count: true,
-      relax_quotes: true,
-      skip_empty_lines: true,
-      to: MAX_ROWS,
-      on_record: (cells: string[], { lines }) => {
-        count++;
-        if (cells.some((it) => it.trim() !== '')) rows.push({ line: lines, cells });
-        return undefined;
-      },
-    });
-  } catch (error) {
-    if (!(error instanceof CsvError)) throw error;
-    return invalid('format.syntax', next(), 'a quotation mark in this row is never closed');
-  }
-  return rows.length > MAX_STUDENTS + 1 || count === MAX_ROWS
-    ? invalid('format.too-long', next(), `a table is limited to ${MAX_STUDENTS} students`)
-    : { kind: 'table', separator, rows };
-}
-
-/** A spreadsheet may save a million empty rows below a table. */
-function withoutTrailingEmptyRows(text: string): string {
-  let end = text.length;
-  while (end > 0 && ',;\t\n '.includes(text[end - 1]!)) end--;
-  return text.slice(0, text.indexOf('\n', end) + 1);
-}
-
-/** The separator that most lines contain outside quotes. Names and numbers have commas too. */
-function separatorOf(text: string): string {
-  const lines = text.replace(/"[^"]*"/g, '').split('\n', 100);
-  const separators = ['\t', ';', '|', ','];
-  const counts = separators.map((candidate) => lines.filter((it) => it.includes(candidate)).length);
-  return separators.find((_, i) => counts[i]! > Math.max(...counts) / 2) ?? ',';
-}
 
 /** Rejects a table because of one of its rows. */
 export function rowFault(row: SavedRow | undefined, message: string, hint?: string): Invalid {
@@ -118,11 +62,4 @@ export function spreadsheet(
     rows.map((row) => row.map(cell)),
     separator,
   );
-}
-
-async function decodeTable(bytes: Uint8Array): Promise<Decoded | Invalid> {
-  const saved = await decodeSavedText(bytes, new Reading());
-  if (saved.kind === 'text' || saved.diagnostic.code !== 'format.encoding') return saved;
-  const hint = 'save the table as UTF-8; in Excel, choose the file type "CSV UTF-8"';
-  return toInvalid({ ...saved.diagnostic, hint });
 }

@@ -42,7 +42,8 @@ export async function readOwnTable(
   const record = bytes && parseRecord(bytes);
   const earlier = table && earlierTable(table, record, fresh);
   if (earlier === undefined || ('diagnostic' in earlier && isAboutHeader(earlier, table))) {
-    throw usageError(`${path} is not a grade table`, 'choose another name for -o, or delete it');
+    const hint = `choose another name for -o; to see why it cannot be read, add --overrides ${path}`;
+    throw usageError(`${path} is not a grade table`, hint);
   }
 
   const matched = matchRows(fresh, throwIfInvalid(earlier, path));

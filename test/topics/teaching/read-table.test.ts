@@ -1,0 +1,57 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { readTable } from '../../../src/topics/teaching/class/read-table.js';
+import { rosterOf } from '../../../src/topics/teaching/class/roster.js';
+import { draws, law } from '../../law.js';
+
+async function tableOf(text: string) {
+  const table = await readTable(Buffer.from(text));
+  return table.kind === 'table' ? table : expect.fail(table.diagnostic.message);
+}
+
+const cellsOf = async (text: string) => (await tableOf(text)).rows.map(({ cells }) => cells);
+
+/** Quotes only what RFC 4180 requires, as LibreOffice does. */
+function saved(rows: readonly (readonly string[])[], separator: string): string {
+  const quoted = (cell: string) =>
+    /["\n]/.test(cell) || cell.includes(separator) ? `"${cell.replaceAll('"', '""')}"` : cell;
+  return rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('');
+}
+
+const comments = fc
+  .array(fc.constantFrom(',', ';', '\t', '|', '"', '\nx', 'name', 'number', 'id', 'sep=;'))
+  .map((parts) => `See ${parts.join('')}.`);
+
+law([fc.constantFrom(',', ';', '\t'), fc.array(comments, { minLength: 1 })], {
+  numRuns: draws(1600),
+})('no comment changes how a grade table is split', async (separator, texts) => {
+  const rows = [
+    ['Identifier', 'Full name', 'Grade', 'Feedback comments'],
+    ...texts.map((text, index) => [`${index}`, 'Quill, Ada', '1,5', text]),
+  ];
+  expect(await cellsOf(saved(rows, separator))).toEqual(rows);
+});
+
+test.each([
+  ['a title comes first', 'Student, list\nname;number\nAda;1\n', ['Ada', '1']],
+  ['sep= names the separator', 'sep=:\nname:a,id,name\nAda:1,2\n', ['Ada', '1,2']],
+  ['the header has one column', 'name\nQuill, Ada; A|B\n', ['Quill, Ada; A|B']],
+  ['one column is quoted', 'name\nFern; Bo\n"Quill, Ada"\n', ['Quill, Ada']],
+  ['only one column is known', 'name,remark\nAda,a;b;c\n', ['Ada', 'a;b;c']],
+])('the last row is right if %s', async (_, text, cells) => {
+  expect((await cellsOf(text)).at(-1)).toEqual(cells);
+});
+
+test('a Moodle worksheet in another language is known by its cells', async () => {
+  const rows = [
+    ['Identifiant', 'Nom complet', 'Statut', 'Note', 'Maximum', 'Modifiable', 'Date', 'Texte'],
+    ['Participant 7', 'Ada Quill', 'Remis', '', '10', 'Oui', '-', 'x\nid|name|number\ny'],
+  ];
+  expect(await cellsOf(saved(rows, ','))).toEqual(rows);
+});
+
+test.each(['2E+11', '1.23E+11'])('the student number %s has lost digits', async (number) => {
+  expect(rosterOf(await tableOf(`name,number\nAda,${number}\n`), undefined)).toMatchObject({
+    diagnostic: { message: expect.stringContaining('lost digits'), at: { line: 2 } },
+  });
+});
