@@ -23,6 +23,9 @@ const ARGUMENTS = [
 /** How many characters to keep from the end of a browser's error output. */
 const MAX_ERROR_OUTPUT = 600;
 
+/** Chromium is running, but could not carry out a command. */
+export class ChromiumRefusal extends Error {}
+
 /** A Chromium page, driven through the two pipes of its DevTools protocol. */
 export class ChromiumPage {
   readonly #process: ChildProcess;
@@ -119,7 +122,7 @@ export class ChromiumPage {
     const message = JSON.stringify({ id, method, params, ...session });
     (this.#process.stdio[3] as Writable).write(`${message}\0`);
     const { result, error } = await Promise.race([answered, this.#ended]);
-    if (error !== undefined) throw new Error(`Chromium rejected ${method}: ${error.message}`);
+    if (error !== undefined) throw new ChromiumRefusal(`${method}: ${error.message}`);
     return result ?? {};
   }
 

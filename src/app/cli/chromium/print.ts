@@ -1,7 +1,9 @@
-import { usageError } from '../../../commands/framework/command-error.js';
+import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { Printable } from '../../../commands/framework/host/host.js';
+import { diagnosticOf } from '../../../support/input/diagnostic.js';
+import { visible } from '../../../support/text/escape.js';
 import type { ProcessState } from '../io.js';
-import { ChromiumPage } from './chromium.js';
+import { ChromiumPage, ChromiumRefusal } from './chromium.js';
 
 /** PNG pixels per CSS pixel, in each direction. */
 const RESOLUTION = 2;
@@ -9,16 +11,35 @@ const RESOLUTION = 2;
 /** Maximum side of a Chromium screenshot, in pixels. */
 const MAX_SCREENSHOT_SIDE = 16_000;
 
-/** Renders a diagram or a page with Chromium. A page's style sheet sets its paper size. */
-export function print(
+/**
+ * Renders a diagram or a page with Chromium. A page's style sheet sets its paper size.
+ * @throws CommandError
+ */
+export async function print(
   io: ProcessState,
   source: Printable,
   format: 'png' | 'pdf',
 ): Promise<Uint8Array> {
-  return ChromiumPage.with(io, (page) => {
-    if ('html' in source) return printToPdf(page, source.html);
-    return format === 'png' ? pngOf(page, source.svg) : pdfOf(page, source.svg);
-  });
+  try {
+    return await ChromiumPage.with(io, (page) => {
+      if ('html' in source) return printToPdf(page, source.html);
+      return format === 'png' ? pngOf(page, source.svg) : pdfOf(page, source.svg);
+    });
+  } catch (error) {
+    throw error instanceof ChromiumRefusal ? limitError(source, error) : error;
+  }
+}
+
+/** Chromium gives no reason when it cannot print, but the usual one is a lack of memory. */
+function limitError(source: Printable, { message }: ChromiumRefusal): CommandError {
+  const isPage = 'html' in source;
+  const subject = isPage ? 'these pages' : 'this diagram';
+  const hint = isPage
+    ? 'write an .html file and print it from a browser; for a class, --split writes smaller files'
+    : 'write an .svg file instead, or draw a part with --strip';
+  const answer = visible(message);
+  const reason = `Chromium could not print ${subject}, which may be too large (${answer})`;
+  return new CommandError(diagnosticOf('picture.too-large', undefined, reason, hint));
 }
 
 async function pngOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {

@@ -2,6 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { sharedFolder } from '../../../folder.js';
+import { posixTest } from '../../../law.js';
 import { tool } from '../../../tool.js';
 import { WAIT } from '../../../wait.js';
 import { Running } from '../running.js';
@@ -69,6 +70,31 @@ test('a broken browser is skipped, or else its message is shown', async (context
   });
   symlinkSync(tool('Chromium', context), join(bin, 'google-chrome'));
   expect(await draw()).toMatchObject({ exit: 0, stderr: '' });
+});
+
+posixTest('a browser that cannot print has reached a limit, and writes no file', async () => {
+  const CHROMIUM = join(folder, 'refusing.cjs');
+  const script = `#!${process.execPath}
+    const fs = require('node:fs');
+    fs.createReadStream('', { fd: 3, encoding: 'utf8' }).on('data', (call) => {
+      const { id, method } = JSON.parse(call.slice(0, -1));
+      const reply = /print|capture/.test(method)
+        ? { error: { message: 'Printing failed' } }
+        : { result: { frameTree: { frame: {} } } };
+      fs.writeSync(4, JSON.stringify({ id, ...reply }) + '\\0');
+    });`;
+  writeFileSync(CHROMIUM, script, { mode: 0o755 });
+
+  for (const [command, name, hint] of [
+    ['draw 000', 'refused.png', '.svg'],
+    ['worksheet', 'refused.pdf', '--split'],
+  ] as const) {
+    const { exit, stderr } = await sameview(`${command} -o ${join(folder, name)}`, {
+      env: { CHROMIUM },
+    });
+    expect([exit, stderr]).toEqual([3, expect.stringMatching(`picture.too-large[^]*${hint}`)]);
+    expect(readdirSync(folder)).not.toContain(name);
+  }
 });
 
 test('without Chromium, the error says what to install', async () => {
