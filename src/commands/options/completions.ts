@@ -1,7 +1,8 @@
 import type { Argument, Option } from '@commander-js/extra-typings';
+import type { Files } from '../framework/host/files.js';
 
-/** Use a function if the words are slow to compute. */
-type Words = readonly string[] | (() => readonly string[]);
+/** Use a function if the words are slow to compute, or depend on the user's files. */
+type Words = readonly string[] | ((files: Files) => readonly string[] | Promise<readonly string[]>);
 
 /** Shell completions for arguments and options that also accept other values. */
 const COMPLETIONS = new WeakMap<object, Words>();
@@ -13,7 +14,10 @@ export function withCompletions<T extends object>(to: T, words: Words): T {
 }
 
 /** The words that an argument or option may be completed to. */
-export function completionsFor(it: Argument | Option): readonly string[] {
+export async function completionsFor(
+  it: Argument | Option,
+  files: Files,
+): Promise<readonly string[]> {
   const words = it.argChoices ?? COMPLETIONS.get(it) ?? [];
-  return typeof words === 'function' ? words() : words;
+  return typeof words === 'function' ? words(files) : words;
 }

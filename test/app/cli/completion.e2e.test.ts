@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../../src/app/program/command-list.js';
@@ -7,10 +7,11 @@ import { PROGRAM, sharedFolder } from '../../folder.js';
 import { tool } from '../../tool.js';
 import { sameview } from './sameview.js';
 
-/** Where a shell finds the command `sameview`, and one folder to complete. */
+/** Where a shell finds the command `sameview`, and a folder and files to complete. */
 const folder = sharedFolder();
 symlinkSync(PROGRAM, join(folder, 'sameview'));
 mkdirSync(join(folder, 'homework'));
+for (const name of ['my proof.chain', 'floodmin.py']) writeFileSync(join(folder, name), '');
 
 const WORLD = {
   cwd: folder,
@@ -26,6 +27,8 @@ const COMPLETED = [
   ['sameview generate --format nd', 'sameview generate --format ndjson'],
   ['sameview generate --format=nd', 'sameview generate --format=ndjson'],
   ['sameview refute early-f', 'sameview refute early-floodset'],
+  // `refute floodmin` would be rejected, because it could also mean the file.
+  ['sameview refute floodm', 'sameview refute floodmin.py'],
   ['sameview scenarios drawn-o', 'sameview scenarios drawn-omission'],
   ['sameview recover zig', 'sameview recover zigzag'],
   ['sameview check home', 'sameview check homework/'],
@@ -65,6 +68,12 @@ describe('Tab completes a partly typed argument', () => {
     const shown = execFileSync(fish, ['--no-config', '-c', script], WORLD).split('\n');
     const words = shown.map((line) => line.split('\t')[0]);
     for (const [, whole] of COMPLETED) expect(words).toContain(whole.split(' ').at(-1));
+  });
+
+  test.for(['my\\ p', '"my p'])('in fish, as in the file name %s', (typed, context) => {
+    const script = `sameview completion fish | source; complete -C 'sameview check ${typed}'`;
+    const shown = execFileSync(tool('Fish', context), ['--no-config', '-c', script], WORLD);
+    expect(shown).toBe('my proof.chain\n');
   });
 });
 

@@ -18,7 +18,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['List the completions of a partial command line', 'completion zsh -- check --re'],
 ];
 
-export const declare: Declare = (command, _, toAction) => {
+export const declare: Declare = (command, { files }, toAction) => {
   withExamples(command, EXAMPLES)
     .description(
       'Prints a shell script that completes commands, options, option values, and the names of ' +
@@ -28,14 +28,14 @@ export const declare: Declare = (command, _, toAction) => {
     .argument('[word...]', 'a command line to complete, after -- and without "sameview"')
     .addHelpText('after', HELP)
     .action(
-      toAction(NO_RESULT, (shell, words) => {
-        const text = words.length === 0 ? SCRIPTS[shell] : suggestionsText(shell, words);
+      toAction(NO_RESULT, async (shell, words) => {
+        const text = words.length === 0 ? SCRIPTS[shell] : await suggestionsText(shell, words);
         return { outcome: 'holds', document: text };
       }),
     );
 
-  function suggestionsText(shell: Shell, words: readonly string[]): string {
-    const found = command.parent === null ? [] : suggestions(command.parent, words);
+  async function suggestionsText(shell: Shell, words: readonly string[]): Promise<string> {
+    const found = command.parent === null ? [] : await suggestions(command.parent, words, files);
     return found.map((it) => suggestionLine(it, shell)).join('');
   }
 };

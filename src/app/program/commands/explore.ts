@@ -13,8 +13,8 @@ import { decisionNamesOption } from '../../../commands/options/naming.js';
 import { numberBetween } from '../../../commands/options/number.js';
 import { outputOption } from '../../../commands/options/output.js';
 import { strategyOption } from '../../../commands/options/strategy.js';
+import { algorithmCompletions } from '../../../topics/algorithms/commands/name-clash.js';
 import {
-  ALGORITHMS,
   coinOption,
   referenceOf,
   withLanguages,
@@ -76,7 +76,7 @@ export const declare: Declare = (command, context, toAction) => {
           path: 'code',
           notFor: ['file', 'windows'],
         }),
-        ALGORITHMS,
+        algorithmCompletions,
       ),
     )
     .addOption(headerOption())

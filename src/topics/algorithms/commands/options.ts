@@ -9,10 +9,10 @@ import { agreementOption, valuesOption } from '../../../commands/options/model.j
 import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
 import { withQuestion } from '../../../commands/options/problem.js';
 import { FORGES, type Forge, isByzantine } from '../../../model/failures/adversary.js';
-import { bundled } from '../algorithm/bundled/bundled.js';
 import { INTEGRITY, STANDARD_PROPERTIES } from '../algorithm/property.js';
 import type { FullSetting } from '../algorithm/setting.js';
 import { isExternal, programReference } from '../isolation/load/modules.js';
+import { algorithmCompletions } from './name-clash.js';
 
 export function algorithmArgument() {
   return withCompletions(
@@ -22,7 +22,7 @@ export function algorithmArgument() {
         '(see "sameview refute --list")',
       'code',
     ),
-    ALGORITHMS,
+    algorithmCompletions,
   );
 }
 
@@ -78,9 +78,6 @@ export function referenceOf(
     throw usageError('--python requires a .py file');
   return reference;
 }
-
-/** The names of the bundled algorithms. */
-export const ALGORITHMS: readonly string[] = [...bundled.keys()];
 
 /** Limits on user code: seconds per execution, and MiB. */
 export interface LimitOptions {

@@ -33,7 +33,8 @@ function __sameview_complete
   if set -q found[1]
     printf '%s\\n' $found
   else
-    __fish_complete_path "$current"
+    # Fish completes the arguments of an unknown command as files, however they are quoted.
+    complete --do-complete "__sameview_file $current"
   end
 end
 complete --command sameview --no-files --keep-order --arguments '(__sameview_complete)'

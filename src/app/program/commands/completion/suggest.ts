@@ -1,4 +1,5 @@
 import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { Files } from '../../../../commands/framework/host/files.js';
 import { completionsFor } from '../../../../commands/options/completions.js';
 import { resolveCommand } from '../../../../support/input/command-aliases.js';
 
@@ -18,10 +19,11 @@ interface ParserState {
 }
 
 /** The completions for the last word, in the order in which the help lists them. */
-export function suggestions(
+export async function suggestions(
   program: CommandUnknownOpts,
   words: readonly string[],
-): readonly Suggestion[] {
+  files: Files,
+): Promise<readonly Suggestion[]> {
   const [typed, current] = splitLastWord(words);
   const before = resolveCommand(typed);
   const isHelp = before[0] === 'help';
@@ -29,7 +31,7 @@ export function suggestions(
     command: program,
     given: 0,
   });
-  const possible = isHelp ? commandsAt(place) : candidatesAt(place, current);
+  const possible = isHelp ? commandsAt(place) : await candidatesAt(place, current, files);
   return possible.filter(({ word }) => word.startsWith(current));
 }
 
@@ -53,16 +55,23 @@ function optionTakingValue(command: CommandUnknownOpts, word: string): Option | 
   );
 }
 
-function candidatesAt(place: ParserState, current: string): readonly Suggestion[] {
+async function candidatesAt(
+  place: ParserState,
+  current: string,
+  files: Files,
+): Promise<readonly Suggestion[]> {
   const { command, given, option } = place;
-  if (option !== undefined) return valuesOf(option);
+  if (option !== undefined) return valuesOf(option, files);
   const [, name = '', start] = /^(--[^=]+)(=)/.exec(current) ?? [];
   const named = start && optionTakingValue(command, name);
-  if (named) return valuesOf(named).map((it) => ({ ...it, word: `${name}=${it.word}` }));
+  if (named) {
+    const values = await valuesOf(named, files);
+    return values.map((it) => ({ ...it, word: `${name}=${it.word}` }));
+  }
   if (current.startsWith('-')) return optionsOf(command);
   const argument = command.registeredArguments[given] ?? command.registeredArguments.at(-1);
   const isOpen = argument !== undefined && (argument.variadic || given === 0);
-  return [...commandsAt(place), ...(isOpen ? valuesOf(argument) : [])];
+  return [...commandsAt(place), ...(isOpen ? await valuesOf(argument, files) : [])];
 }
 
 function commandsAt({ command, given }: ParserState): readonly Suggestion[] {
@@ -78,6 +87,7 @@ function optionsOf(command: CommandUnknownOpts): readonly Suggestion[] {
   );
 }
 
-function valuesOf(it: Argument | Option): readonly Suggestion[] {
-  return completionsFor(it).map((word) => ({ word, description: '' }));
+async function valuesOf(it: Argument | Option, files: Files): Promise<readonly Suggestion[]> {
+  const words = await completionsFor(it, files);
+  return words.map((word) => ({ word, description: '' }));
 }
