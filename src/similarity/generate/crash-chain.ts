@@ -15,6 +15,7 @@ import {
 import { type ChainNaming, PATH_NAMES, textbookNames } from '../chain/name.js';
 import { named, type StepAction } from '../chain/step-action.js';
 import { actionTitle } from '../chain/step-titles.js';
+import { TextbookLengths } from './textbook-lengths.js';
 
 /**
  * The textbook chain from α^0 to α^n under crashes, for 0 ≤ rounds ≤ min(f, n−2). For each process
@@ -54,11 +55,10 @@ export function chainOfTurns(
  * smaller lemmas, and `until(i)` is the net change of the first i parts.
  */
 export class TextbookLemmas {
-  readonly #lengths = new Map<number, bigint>();
-
   constructor(
     readonly n: number,
     readonly rounds: number,
+    readonly lengths: TextbookLengths = new TextbookLengths(rounds),
   ) {}
 
   /** From α^i to α^(i+1): the input of p_i can change unnoticed only while no process hears p_i. */
@@ -71,7 +71,7 @@ export class TextbookLemmas {
     return {
       kind: 'lemma',
       title: `α^${i} to α^${i + 1}`,
-      length: this.unnoticedLength(1, this.n),
+      length: this.lengths.unnoticed(1, this.n),
       effect: flip.changes,
       parts: () => this.unnoticed(flip, i, 1, [...Array(this.n).keys()]),
     };
@@ -84,10 +84,6 @@ export class TextbookLemmas {
     return [silencing, link, reverse(silencing)];
   }
 
-  protected unnoticedLength(round: number, alive: number): bigint {
-    return round > this.rounds ? 1n : 2n * this.silenceLength(round, alive) + 1n;
-  }
-
   /**
    * Leads from an execution with no crash in `round` or later to the same execution with p silent
    * (sending nothing) from that round on.
@@ -98,7 +94,7 @@ export class TextbookLemmas {
       kind: 'lemma',
       title: actionTitle(action, DEFAULT_NAMES),
       action,
-      length: this.silenceLength(round, alive.length),
+      length: this.lengths.silence(round, alive.length),
       effect: [crashChange(p, undefined, { process: p, round, reaches: [] })],
       until: (i) => this.#silenceUntil(p, round, alive, i),
       parts: () => this.#silenceParts(p, round, alive),
@@ -121,8 +117,8 @@ export class TextbookLemmas {
     const others = alive.filter((q) => q !== p);
     const removal = (i: number): Removal => ({ p, round, others, left: others.length - i });
     if (round === this.rounds) return others.map((_, i) => linkOf(removal(i), this.rounds));
-    const firstPartLength = this.silenceLength(round + 1, alive.length);
-    const removalLength = this.unnoticedLength(round + 1, others.length);
+    const firstPartLength = this.lengths.silence(round + 1, alive.length);
+    const removalLength = this.lengths.unnoticed(round + 1, others.length);
     return {
       length: alive.length,
       at: (i) =>
@@ -141,44 +137,10 @@ export class TextbookLemmas {
       kind: 'lemma',
       title: actionTitle(action, DEFAULT_NAMES),
       action,
-      length: this.unnoticedLength(round + 1, others.length),
+      length: this.lengths.unnoticed(round + 1, others.length),
       effect: link.changes,
       parts: () => this.unnoticed(link, q, round + 1, others),
     };
-  }
-
-  /**
-   * The number of links in `silence`. For round k of r, with c = n − alive earlier crashes, it is
-   * `C(r,c) = n−1−c` in the last round, and `C(k,c) = C(k+1,c) + (n−1−c)(2·C(k+1,c+1) + 1)` before.
-   */
-  silenceLength(round: number, alive: number): bigint {
-    if (round === this.rounds) return BigInt(alive - 1);
-    const key = round * (this.n + 1) + alive;
-    const known = this.#lengths.get(key);
-    if (known !== undefined) return known;
-    const answer = (this.#unrolledLength(round, alive) - 1n) / 2n;
-    this.#lengths.set(key, answer);
-    return answer;
-  }
-
-  /**
-   * Computes `U = 2·C + 1` for a round before the last as a single sum, because a table of all
-   * smaller cases takes 300 MB for a thousand rounds. With `a` live processes, the recurrence is
-   * `U(k,a) = U(k+1,a) + 2(a−1)·U(k+1,a−1)`. Applying it d times, up to round r−1, gives the sum of
-   * `binomial(d,j) · 2^j · (a−1)⋯(a−j) · U(r−1,a−j)` over j ≤ d, which Horner's rule evaluates.
-   */
-  #unrolledLength(round: number, alive: number): bigint {
-    const depth = this.rounds - 1 - round;
-    let sum = 0n;
-    let binomial = 1n;
-    for (let j = depth; j >= 0; j--) {
-      const others = alive - j - 1;
-      const factor = BigInt(2 * others);
-      const base = factor * (this.unnoticedLength(this.rounds, others) + 1n) + 1n;
-      sum = factor * sum + binomial * base;
-      binomial = (binomial * BigInt(j)) / BigInt(depth - j + 1);
-    }
-    return sum;
   }
 }
 

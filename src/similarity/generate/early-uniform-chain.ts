@@ -5,6 +5,7 @@ import { PATH_NAMES } from '../chain/name.js';
 import { named } from '../chain/step-action.js';
 import { titled } from '../chain/step-titles.js';
 import { chainOfTurns, TextbookLemmas } from './crash-chain.js';
+import { TextbookLengths } from './textbook-lengths.js';
 
 /**
  * Keidar and Rajsbaum's chain from α^0 to α^n: with uniform agreement and f ≥ e+2, the executions
@@ -27,6 +28,10 @@ export function earlyUniformChain(model: Model, e: number): Chain {
  * Silencing p instead would take one crash more than the deadline covers, whereas q sees at most e.
  */
 class EarlyUniformLemmas extends TextbookLemmas {
+  constructor(n: number, rounds: number) {
+    super(n, rounds, new EarlyUniformLengths(rounds));
+  }
+
   protected override unnoticed(
     link: Link,
     p: number,
@@ -38,9 +43,11 @@ class EarlyUniformLemmas extends TextbookLemmas {
     const hiding = hide(p, q!, round);
     return [hiding, { ...link, witness }, reverse(hiding)];
   }
+}
 
-  protected override unnoticedLength(round: number, alive: number): bigint {
-    return round === this.rounds ? 3n : super.unnoticedLength(round, alive);
+class EarlyUniformLengths extends TextbookLengths {
+  override unnoticed(round: number, alive: number): bigint {
+    return round === this.rounds ? 3n : super.unnoticed(round, alive);
   }
 }
 

@@ -63,7 +63,7 @@ test('for n = 1000 and f = 998, the length of the lemma agrees with those of its
 
 test('a length is computed without the lengths of all smaller cases', () => {
   const lemmas = new TextbookLemmas(100, 98);
-  const silenceLength = vi.spyOn(lemmas, 'silenceLength');
+  const silenceLength = vi.spyOn(lemmas.lengths, 'silence');
   lemmas.turn(0);
   expect(silenceLength.mock.calls.length).toBeLessThanOrEqual(100);
 });
