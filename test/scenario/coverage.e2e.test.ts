@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -90,6 +90,12 @@ describe('scenarios without an argument', () => {
   test('prefers such a scenario to the bundled ones', () => {
     const folder = folderWith({ 'tests/a/scenario.json': scenario('check -n 3 -f 1', {}) });
     expect(runIn(folder, 'scenarios').text).toContain('all as expected: 1 scenario');
+  });
+
+  test.each(['mine.proof', 'week3/mine.proof'])('replays the proof with lemmas %s', (path) => {
+    const proof = `# expect: rejected\n${readFileSync('proofs/by-hand.proof', 'utf8')}`;
+    const { exit, text } = runIn(folderWith({ [path]: proof }), 'scenarios');
+    expect([exit, text]).toEqual([1, expect.stringContaining('mine.proof')]);
   });
 
   test('looks for unchecked proofs only in the usual folders', () => {

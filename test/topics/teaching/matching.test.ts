@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../../src/support/input/bytes.js';
+import { readTable } from '../../../src/topics/teaching/class/read-table.js';
 import { type Roster, rosterOf } from '../../../src/topics/teaching/class/roster.js';
 import { seatsOf } from '../../../src/topics/teaching/class/seats.js';
-import { readTable } from '../../../src/topics/teaching/class/read-table.js';
 import type { SavedTable } from '../../../src/topics/teaching/class/table.js';
 import { PartNames } from '../../../src/topics/teaching/submissions/sections.js';
 import { draws, law, slowLaw } from '../../law.js';

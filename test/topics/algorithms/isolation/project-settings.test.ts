@@ -54,6 +54,15 @@ test.each<[string, Files]>([
     },
   ],
   [
+    'a package whose "module" condition Node would ignore',
+    {
+      'a.mjs': "export { default } from 'dual';",
+      'node_modules/dual/package.json': { exports: { module: './two.mjs', default: './one.mjs' } },
+      'node_modules/dual/one.mjs': ONE,
+      'node_modules/dual/two.mjs': 'export default 2;',
+    },
+  ],
+  [
     'a folder with the stem of an .mjs file',
     { 'a.ts': "export { default } from './b';", 'b/index.ts': ONE, 'b.mjs': 'export default 2;' },
   ],

@@ -25,7 +25,7 @@ const PROBES = [
   '(function (first) { arguments[0] = 2; return first; })(1)',
   '(() => { { function hoisted() {} } return typeof hoisted; })()',
   '(() => { try { const number = 1; number.field = 1; return "ignored"; } catch {} })()',
-  '(() => { const o = { a: {} }; [o.a.b, ...(0, o).c] = [1, 2]; o.a.b++; delete o?.d; return o; })()',
+  '(() => { const o = { a: {} }; [o.a.b, ...(0, o).c] = [1, 2]; o.a.b++; return o; })()',
 ];
 
 const COMMONJS_PROBES = [

@@ -42,7 +42,7 @@ export async function readOwnTable(
   const record = bytes && parseRecord(bytes);
   const earlier = table && earlierTable(table, record, fresh);
   if (earlier === undefined || ('diagnostic' in earlier && isAboutHeader(earlier, table))) {
-    const hint = `choose another name for -o; to see why it cannot be read, add --overrides ${path}`;
+    const hint = `choose another name for -o, or add --overrides ${path} to see what is wrong`;
     throw usageError(`${path} is not a grade table`, hint);
   }
 
