@@ -34,16 +34,14 @@ export interface ParsedAction {
  */
 export async function runAction(context: ProgramContext, action: ParsedAction): Promise<Answers> {
   const { command, result } = action;
-  const rules = await checkOptions(command, context.files);
-  context.setOptionRules(rules);
+  context.setOptionRules(await checkOptions(command, context.files));
   await checkExtension(context, command);
 
   const reply = await action.run();
   const attachments = attachmentsOf(reply).map((attached) => commandAnswer(command, attached));
   const main = { ...commandAnswer(command, reply), result, paths: pathsOf(command) };
 
-  const withoutEffect = await ignoredOptionNotes(command, [...attachments, main]);
-  for (const note of [...rules.ignoredOptionNotes(), ...withoutEffect]) {
+  for (const note of await ignoredOptionNotes(command, [...attachments, main])) {
     await context.note(note);
   }
   return { main, attachments, onWritten: reply.onWritten };

@@ -34,7 +34,7 @@ export function withNewOptions(words: readonly string[], options: readonly strin
 }
 
 /** Removes an option and its value, in the forms `-n 3`, `-n3` and `--processes=3`. */
-function withoutOption(words: readonly string[], flag: string): readonly string[] {
+export function withoutOption(words: readonly string[], flag: string): readonly string[] {
   const flags = SPELLINGS.find((names) => names.includes(flag)) ?? [flag];
   const end = endOfOptions(words);
   const isPart = (word: string, index: number): boolean =>

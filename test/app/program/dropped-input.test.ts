@@ -89,7 +89,6 @@ test.each(['--title=--blank-witnesses', '--title --no-such-option'])(
 );
 
 describe('a note names what has no effect, and the result stays the same', () => {
-  const chain = write('a.chain', 'n=3 f=1\nα^0 ~ α_1^0\n');
   const question = 'draw -n 3 -f 1 --strip 0..1 --blank-witnesses';
   const sheet = 'worksheet --edition 4 --seed 7 --salt s --format moodle --exercises witness,line';
 
@@ -98,7 +97,6 @@ describe('a note names what has no effect, and the result stays the same', () =>
     ['check -n 3 -f 1', '--json', '--reporter junit', /--json has no effect with --reporter junit/],
     ['check -n 3 -f 1', '--reporter human', '--json', /--reporter has no effect with --json/],
     ['check -n 3 -f 1', '--json', '--reporter json', /^$/],
-    [`draw ${chain}`, '--strategy short', '--no-legend', /--strategy is ignored/],
     [sheet, '--points 10,2 --partial', '--first 0', /--points and --partial have no effect/],
   ])('%s %s %s', async (command, dropped, kept, note) => {
     const [given, plain] = [
@@ -186,4 +184,10 @@ test.each([
   ['check --agreement 2', /states its own k/],
 ])('%s gets a hint that fits', async (line, hint) => {
   expect((await sameview(line)).stderr).toMatch(hint);
+});
+
+test.each(['check', 'draw'])('%s rejects --strategy for a file', async (command) => {
+  const chain = write('written.chain', 'n=3 f=1\nα^0 ~ α_1^0\n');
+  const { exit, stderr } = await sameview(`${command} ${chain} --strategy short`);
+  expect([exit, stderr]).toEqual([2, expect.stringContaining('usage: --strategy')]);
 });

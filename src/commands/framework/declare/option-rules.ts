@@ -16,8 +16,6 @@ export interface GivenOption extends Partial<OptionTraits> {
  */
 export class OptionRules {
   readonly #given: readonly GivenOption[];
-  /** What the command has turned out to work on so far. */
-  readonly #subjects = new Set<CommandSubject>();
 
   /** @throws CommandError if an option lacks another one that it requires */
   constructor(given: readonly GivenOption[]) {
@@ -35,21 +33,11 @@ export class OptionRules {
 
   /** @throws CommandError if a given option does not apply to this subject */
   assertApplicable(subject: CommandSubject): void {
-    this.#subjects.add(subject);
-
     const option = this.#given.find((given) => isForbidden(given, subject));
     if (option) {
       const [error, hint]: readonly string[] = SUBJECTS[subject];
       throw usageError(`${option.short ?? option.long} ${error}`, hint);
     }
-  }
-
-  /** Returns a note for each given option that is ignored for one of the command's subjects. */
-  ignoredOptionNotes(): readonly string[] {
-    return this.#given.flatMap(({ long, ignoredFor }) => {
-      const subject = ignoredFor?.find((ignored) => this.#subjects.has(ignored));
-      return subject ? [`note: ${long} is ignored, because it ${SUBJECTS[subject][0]}\n`] : [];
-    });
   }
 }
 

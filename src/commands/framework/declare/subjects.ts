@@ -6,7 +6,7 @@ export const SUBJECTS = {
   generated: ['applies only to a file', 'name a file, or remove the option'],
   file: ['cannot be used with a file', 'remove the option, or pass -n and -f instead of the file'],
   /** A chain that is drawn from a file, standard input or the command line. */
-  writtenChain: ['applies only to a generated chain'],
+  writtenChain: ['applies only to a generated chain', 'remove the option'],
   executions: ['requires a chain'],
   shard: [
     'applies to whole chains, not to shards',
@@ -54,10 +54,7 @@ export const ALL_BUT_CHAIN_FILES: Subjects = [
 export const WITH_OWN_SIZE: Subjects = ['simplicesFile', 'runFile', 'assignment'];
 
 /** The traits of an option that says how to read a log or a trace. */
-export const ONLY_FOR_FILES: Readonly<Record<'notFor' | 'ignoredFor', Subjects>> = {
-  notFor: ['generated'],
-  ignoredFor: ['windows'],
-};
+export const ONLY_FOR_FILES: { readonly notFor: Subjects } = { notFor: ['generated', 'windows'] };
 
 /** The documents that cannot be written in parts. */
 export const ALWAYS_WHOLE: Subjects = ['proof', 'coq', 'simplices', 'windows'];

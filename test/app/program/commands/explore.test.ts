@@ -21,9 +21,12 @@ describe('explore', () => {
     '--send-first',
     '--crash-event crash',
     '--header h.json',
-  ])('a Byzantine proof ignores %s with a note', async (given) => {
+  ])('a Byzantine proof rejects %s', async (given) => {
     const { exit, stderr } = await sameview(`explore -n 3 -f 1 --failures byzantine ${given}`);
-    expect([exit, stderr]).toEqual([0, expect.stringMatching(/^note: --\S+ is ignored, .*\n$/)]);
+    expect([exit, stderr]).toEqual([
+      2,
+      expect.stringContaining('does not apply to a Byzantine proof'),
+    ]);
   });
 
   test('the page opens on the proof if given -n and -f, and otherwise on the lesson', async () => {
