@@ -19,7 +19,9 @@ export function commonChunk(sources: readonly string[], commands: readonly strin
     setup(build) {
       build.onResolve({ filter: /^\.|^src\// }, ({ kind, path, resolveDir }) => {
         if (kind !== 'dynamic-import' && kind !== 'entry-point') return undefined;
-        return { namespace, path: relative('.', resolve(resolveDir, path)).replaceAll('\\', '/') };
+        const entry = relative('.', resolve(resolveDir, path)).replaceAll('\\', '/');
+        // A package's own `import()` needs none of our sources.
+        return entry.includes('node_modules/') ? undefined : { namespace, path: entry };
       });
       build.onLoad({ filter: /./, namespace }, ({ path }) => ({
         contents: `${importsOf(path)} export * from './${path}';`,

@@ -7,7 +7,6 @@ import type { Plugin } from 'esbuild';
  * browser.
  */
 export const STAND_INS: Readonly<Record<string, string>> = {
-  'node:buffer': 'nothing.ts',
   'node:crypto': 'crypto.ts',
   'node:events': 'commander.ts',
   'node:fs': '../../../topics/algorithms/isolation/browser/worker-context.ts',
@@ -18,7 +17,6 @@ export const STAND_INS: Readonly<Record<string, string>> = {
   'node:url': 'nothing.ts',
   'node:util': 'values.ts',
   'node:vm': 'nothing.ts',
-  'node:zlib': 'nothing.ts',
 };
 
 /** Any other built-in module fails the build, unless a package such as commander imports it. */

@@ -106,7 +106,19 @@ function claimsOf(
     submissions.map((it) => it.student),
     title,
   );
-  return submissions.map((submission) => ({ submission, ...match(submission.student) }));
+  return submissions.map((submission) => {
+    const claim = { submission, ...match(submission.student) };
+    const isIdentified = claim.clue === 'number' || claim.clue === 'platform ID';
+    return isIdentified || !hasMisreadName(submission) ? claim : { ...claim, student: undefined };
+  });
+}
+
+/**
+ * True if a name that was read as code page 437 has symbols, which stand for unknown letters.
+ * Matching ignores symbols, so it would credit the work of Élise, read as `╔lise`, to Lise.
+ */
+function hasMisreadName({ student, files }: Submission): boolean {
+  return files.some((file) => file.hasLegacyName) && /[^\p{L}\p{ASCII}]/u.test(student.name);
 }
 
 function isFromAuthorsFile({ clue }: MatchedSubmission): boolean {

@@ -14,6 +14,8 @@ export interface SubmittedFile {
    * Modification time in seconds. Set only for archives, since copying a folder changes its times.
    */
   readonly time?: number | undefined;
+  /** True if the path is not in UTF-8 in its archive, so that its letters may be misread. */
+  readonly hasLegacyName?: boolean;
   /** The author and the original file name, where a learning platform has recorded them. */
   readonly origin?: {
     readonly author: Student;

@@ -10,7 +10,7 @@ import { GrowingBuffer } from '../../../../support/input/bytes.js';
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
 import { grouped } from '../../../../support/text/count.js';
 import type { SubmittedBytes, SubmittedFile } from '../../submissions/submission.js';
-import { type ZipEntry, zipEntries } from './zip.js';
+import type { ZipEntry } from './zip.js';
 
 /** The files in a folder or an archive. Throws CommandError if it is neither. */
 export async function listSubmittedFiles(
@@ -72,7 +72,7 @@ async function entryIn(
 ): Promise<readonly SubmittedFile[]> {
   const path = relativePath === '' ? entry.name : `${relativePath}/${entry.name}`;
   if (entry.kind === 'file') return [{ path, read: () => bytesOf(files, join(folder, path)) }];
-  if (entry.kind !== 'folder') return [{ path, read: async () => notAFile(entry) }];
+  if (entry.kind !== 'folder') return [{ path, read: async () => notAFile(entry.kind) }];
   try {
     return await filesIn(files, folder, path);
   } catch (error) {
@@ -89,8 +89,8 @@ async function bytesOf(files: Files, path: string): Promise<SubmittedBytes> {
   }
 }
 
-function notAFile(entry: FolderEntry): Invalid {
-  const what = entry.kind === 'link' ? 'a symbolic link, which is not followed' : 'not a file';
+function notAFile(kind: FolderEntry['kind']): Invalid {
+  const what = kind === 'link' ? 'a symbolic link, which is not followed' : 'not a file';
   return invalid('submission.not-a-file', undefined, `this is ${what}`);
 }
 
@@ -113,12 +113,13 @@ async function filesInArchive(files: Files, path: string): Promise<readonly Subm
     archive.add(chunk);
     assertFits(path, archive.length);
   }
-  return entriesIn(path, archive.bytes).flatMap((entry) => {
-    const folders = entry.name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
+  return (await entriesIn(path, archive.bytes)).flatMap((entry) => {
+    const { name, time, hasLegacyName } = entry;
+    const folders = name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
     const isJunk = folders.some(isJunkFile) || folders.slice(0, -1).some(isHidden);
-    return /[/\\]$/.test(entry.name) || isJunk
+    return /[/\\]$/.test(name) || isJunk
       ? []
-      : [{ path: folders.join('/'), time: entry.time, read: async () => extractEntry(entry) }];
+      : [{ path: folders.join('/'), time, hasLegacyName, read: async () => extractEntry(entry) }];
   });
 }
 
@@ -126,15 +127,17 @@ function assertFits(path: string, size: number): void {
   if (size > MAX_ARCHIVE_SIZE) throw unreadable(path, 'the archive is larger than 1 GiB');
 }
 
-function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): readonly ZipEntry[] {
+async function entriesIn(path: string, archive: Uint8Array): Promise<readonly ZipEntry[]> {
+  const { zipEntries } = await import('#zip');
   try {
-    return zipEntries(Buffer.from(buffer, byteOffset, length));
-  } catch {
-    throw unreadable(path, 'it is not a valid zip archive');
+    return await zipEntries(archive);
+  } catch (error) {
+    throw error instanceof CommandError ? error : unreadable(path, 'it is not a valid zip archive');
   }
 }
 
-function extractEntry({ size, unpack }: ZipEntry): SubmittedBytes {
+function extractEntry({ isLink, size, unpack }: ZipEntry): SubmittedBytes {
+  if (isLink) return notAFile('link');
   try {
     return tooLarge(size) ?? { kind: 'bytes', bytes: unpack() };
   } catch {

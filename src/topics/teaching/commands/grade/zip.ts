@@ -1,16 +1,16 @@
-import { isUtf8 } from 'node:buffer';
 import { inflateRawSync } from 'node:zlib';
-import { crc32 } from './crc32.js';
+import { type Entry, Uint8ArrayReader, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js';
+import crc32 from 'crc-32';
+import { type EntryName, entryName } from './zip-names.js';
 
 /*
- * fflate's `unzipSync` checks neither checksums nor the encryption flag, so a damaged submission
- * could be graded as a wrong answer. It also stops at the first entry that it cannot inflate, and
- * keeps only one of two entries with the same name. This reader handles each entry separately.
+ * zip.js reads the archive's directory, and zlib inflates the entries. zip.js could do both, but it
+ * sets up several web streams for each entry, which takes seconds for a large class.
  */
 
-/** A file in a zip archive. */
-export interface ZipEntry {
-  readonly name: string;
+/** A file, folder or symbolic link in a zip archive. */
+export interface ZipEntry extends EntryName {
+  readonly isLink: boolean;
   /** The declared uncompressed size, in bytes. */
   readonly size: number;
   /** The modification time in seconds, by the archiver's clock; undefined if not recorded. */
@@ -20,112 +20,102 @@ export interface ZipEntry {
 }
 
 /**
- * Lists the entries in a zip archive's central directory. Entries are extracted on demand.
+ * Lists the entries in a zip archive's central directory, including those with the same name.
+ * Entries are extracted on demand, and a damaged one does not affect the others.
  * @throws Error if this is not a zip archive, or its directory is damaged
  */
-export function zipEntries(archive: Buffer): readonly ZipEntry[] {
-  const { start, count } = findCentralDirectory(archive);
+export async function zipEntries(bytes: Uint8Array): Promise<readonly ZipEntry[]> {
+  const archive = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  // By default, one name such as `../a` would make zip.js reject the whole archive.
+  const reader = new ZipReader(new Uint8ArrayReader(archive), { strictness: 'tolerant' });
   const entries: ZipEntry[] = [];
-  let at = start;
-  for (let i = 0; i < count; i++) {
-    assertSignature(archive, at, 0x02014b50);
-    const [nameLength, extraLength, commentLength] = [28, 30, 32].map((it) =>
-      archive.readUInt16LE(at + it),
-    ) as [number, number, number];
-    const extra = at + 46 + nameLength;
-    entries.push(entryAt(archive, at, extra, extraLength));
-    at = extra + extraLength + commentLength;
+  const offsets: number[] = [];
+  let listedLength = 0;
+  for await (const entry of reader.getEntriesGenerator()) {
+    entries.push(entryOf(archive, entry));
+    offsets.push(entry.offset);
+    listedLength += directoryRecordLength(entry);
   }
+
+  // zip.js lists what it can find, so without these checks, students could vanish from the class.
+  if (hasSignature(archive, (reader.directoryOffset ?? 0) + listedLength, DIRECTORY_RECORD)) {
+    throw new Error('the directory has more entries than it declares');
+  }
+  if (isInnerArchive(archive, offsets)) throw new Error('the archive is truncated');
   return entries;
 }
 
-/** Locates the central directory. Large archives, and those from some servers, use Zip64. */
-function findCentralDirectory(archive: Buffer): { readonly start: number; readonly count: number } {
-  const end = archive.lastIndexOf('PK\u0005\u0006', undefined, 'latin1');
-  if (end < 0) throw new Error('this is not a zip archive');
-  const locator = end - 20;
-  if (locator >= 0 && archive.readUInt32LE(locator) === 0x07064b50) {
-    const at = readUint64(archive, locator + 8);
-    assertSignature(archive, at, 0x06064b50);
-    return { start: readUint64(archive, at + 48), count: readUint64(archive, at + 32) };
-  }
-  return { start: archive.readUInt32LE(end + 16), count: archive.readUInt16LE(end + 10) };
+const LOCAL_HEADER = 0x04034b50;
+const DIRECTORY_RECORD = 0x02014b50;
+
+function hasSignature(archive: Buffer, offset: number, signature: number): boolean {
+  return offset >= 0 && offset + 4 <= archive.length && archive.readUInt32LE(offset) === signature;
 }
 
-function entryAt(archive: Buffer, at: number, extra: number, extraLength: number): ZipEntry {
-  const [flags, method] = [archive.readUInt16LE(at + 8), archive.readUInt16LE(at + 10)];
-  const extras = archive.subarray(extra, extra + extraLength);
-  const long = zip64Fields(extraField(extras, ZIP64_FIELD));
-  const [size, packed, offset] = [24, 20, 42].map((field) => {
-    const short = archive.readUInt32LE(at + field);
-    return short === 0xffffffff ? (long.shift() ?? short) : short;
-  }) as [number, number, number];
+function directoryRecordLength({ rawFilename, rawExtraField, rawComment }: Entry): number {
+  return 46 + rawFilename.length + rawExtraField.length + rawComment.length;
+}
+
+/**
+ * True if the entries at these offsets are intact, but omit the one with which the file starts. If
+ * a download was cut short, the last directory in it may be that of a student's own archive.
+ */
+function isInnerArchive(archive: Buffer, offsets: readonly number[]): boolean {
+  const isEntry = (offset: number): boolean => hasSignature(archive, offset, LOCAL_HEADER);
+  return isEntry(0) && offsets.every((offset) => offset > 0 && isEntry(offset));
+}
+
+/** Copies only the fields that are needed, because an entry of zip.js takes several kilobytes. */
+function entryOf(archive: Buffer, entry: Entry): ZipEntry {
+  const { offset, encrypted, compressionMethod, compressedSize, uncompressedSize, crc32 } = entry;
+  const content = { offset, encrypted, compressionMethod, compressedSize, uncompressedSize, crc32 };
   return {
-    name: nameOf(extraField(extras, UNICODE_NAME)?.subarray(5) ?? archive.subarray(at + 46, extra)),
-    time: timeOf(archive.readUInt16LE(at + 14), archive.readUInt16LE(at + 12)),
-    size,
-    unpack: () => {
-      if (flags % 2 === 1) throw new Error('the file is encrypted');
-      assertSignature(archive, offset, 0x04034b50);
-      const data =
-        offset + 30 + archive.readUInt16LE(offset + 26) + archive.readUInt16LE(offset + 28);
-      const content = archive.subarray(data, data + packed);
-      if (method !== 0 && method !== 8) throw new Error('unsupported compression method');
-      const bytes =
-        method === 0 ? content : inflateRawSync(content, { maxOutputLength: Math.max(1, size) });
-      if (bytes.length !== size || crc32(bytes) !== archive.readUInt32LE(at + 16))
-        throw new Error('the file does not match its checksum');
-      return bytes;
-    },
+    ...entryName(entry),
+    isLink: entry.symlink,
+    size: uncompressedSize,
+    time: timeOf(Number(entry.rawLastModDate)),
+    unpack: () => unpack(archive, content),
   };
 }
 
-const [ZIP64_FIELD, UNICODE_NAME] = [0x0001, 0x7075];
+/** Where an entry's content is, and how it was packed. */
+interface PackedContent {
+  readonly offset: number;
+  readonly encrypted: boolean;
+  readonly compressionMethod: number;
+  readonly compressedSize: number;
+  readonly uncompressedSize: number;
+  readonly crc32: number | undefined;
+}
 
-function extraField(extras: Buffer, kind: number): Buffer | undefined {
-  for (let at = 0; at + 4 <= extras.length; ) {
-    const end = at + 4 + extras.readUInt16LE(at + 2);
-    if (extras.readUInt16LE(at) === kind) return extras.subarray(at + 4, end);
-    at = end;
+const STORED = 0;
+const DEFLATED = 8;
+
+function unpack(archive: Buffer, content: PackedContent): Uint8Array {
+  const { offset, compressionMethod: method, uncompressedSize: size } = content;
+  if (content.encrypted) throw new Error('the file is encrypted');
+  if (method !== STORED && method !== DEFLATED) throw new Error('unsupported compression method');
+  if (!hasSignature(archive, offset, LOCAL_HEADER)) throw new Error('the file has no header');
+
+  // The header ends with the lengths of the name and the extra fields, which precede the content.
+  const start = offset + 30 + archive.readUInt16LE(offset + 26) + archive.readUInt16LE(offset + 28);
+  const packed = archive.subarray(start, start + content.compressedSize);
+  const bytes =
+    method === STORED ? packed : inflateRawSync(packed, { maxOutputLength: Math.max(1, size) });
+  if (bytes.length !== size || crc32.buf(bytes) >>> 0 !== content.crc32) {
+    throw new Error('the file does not match its checksum');
   }
-  return undefined;
+  return bytes;
 }
 
-/** An entry's Zip64 fields, in the order in which they are needed. */
-function zip64Fields(field: Buffer | undefined): number[] {
-  return field ? Array.from({ length: field.length >> 3 }, (_, i) => readUint64(field, 8 * i)) : [];
-}
-
-function readUint64(archive: Buffer, at: number): number {
-  return Number(archive.readBigUInt64LE(at));
-}
-
-/** Archivers write the earliest year, 1980, when the time is unknown. */
-function timeOf(date: number, time: number): number | undefined {
+/**
+ * Converts an MS-DOS timestamp to seconds, whatever this machine's time zone is. Archivers write
+ * the earliest year, 1980, when the time is unknown.
+ */
+function timeOf(timestamp: number): number | undefined {
+  const date = timestamp >>> 16;
+  const time = timestamp & 0xffff;
   if (date >> 9 === 0) return undefined;
   const day = Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31) / 1000;
   return day + 3600 * (time >> 11) + 60 * ((time >> 5) & 63) + 2 * (time & 31);
-}
-
-function assertSignature(archive: Buffer, at: number, signature: number): void {
-  if (archive.readUInt32LE(at) !== signature) throw new Error('the archive is damaged');
-}
-
-/** Bytes 0x80 to 0xFF in code page 850, which Windows uses for zip names in Western Europe. */
-const CODE_PAGE =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
-  '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\xad±‗¾¶§÷¸°¨·¹³²■\xa0';
-
-/** Decodes an entry name by guessing, because archives rarely declare the encoding correctly. */
-function nameOf(bytes: Buffer): string {
-  if (isUtf8(bytes)) return bytes.toString('utf8');
-  const latin = bytes.toString('latin1');
-  const dos = latin.replace(/[\x80-\xff]/g, (it) => CODE_PAGE[it.charCodeAt(0) - 0x80]!);
-  const difference = countUnlikelyCharacters(latin) - countUnlikelyCharacters(dos);
-  return difference > 0 || (difference === 0 && /[aeiou]ß/.test(dos)) ? dos : latin;
-}
-
-/** Counts what is unlikely in a name: non-ASCII symbols, and capitals inside words. */
-function countUnlikelyCharacters(name: string): number {
-  return name.match(/[^\p{L} -~]|µ|\p{Ll}\p{Lu}/gu)?.length ?? 0;
 }
