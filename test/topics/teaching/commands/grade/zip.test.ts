@@ -125,12 +125,12 @@ test.each([
   ['what precedes the byte of a tilde', '\xa6~', '\xb7~'],
 ])('names that differ only in %s are two students', async (_, first, second) => {
   const files = { [`${first}/answer1.chain`]: ONE, [`${second}/answer1.chain`]: WRONG };
-  const { points, stdout } = await graded({ in: archiveOf(files) });
+  const { points, stdout } = await graded({ in: archiveOf({ ...files, 'cy/answer1.chain': ONE }) });
   expect(
     Object.values(points)
       .flatMap(([answer]) => answer)
       .sort(),
-  ).toEqual([0, 1]);
+  ).toEqual([0, 1, 1]);
   expect(stdout.match(/code\s+page\s+437/g)).toHaveLength(1);
 });
 
