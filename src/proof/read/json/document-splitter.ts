@@ -1,5 +1,6 @@
-import { bytesOf, GrowingBuffer, isSpace, readableText } from '../../../support/input/bytes.js';
+import { bytesOf, GrowingBuffer, isSpace } from '../../../support/input/bytes.js';
 import { type Position, toInvalid } from '../../../support/input/diagnostic.js';
+import { positionAfter } from '../../../support/input/json/positions.js';
 import {
   CLOSE_ARRAY,
   CLOSE_OBJECT,
@@ -198,7 +199,7 @@ export class DocumentSplitter {
     if (byte === COMMA) return i + 1;
     this.#key = undefined;
     this.#state = 'header';
-    this.#gaps.push({ header: endOf(this.#header.bytes), file: this.position });
+    this.#gaps.push({ header: positionAfter(this.#header.bytes), file: this.position });
     return i;
   }
 
@@ -245,10 +246,4 @@ function shift(
   if (line === gap.header.line)
     return { line: gap.file.line, column: gap.file.column + column - gap.header.column };
   return { line: gap.file.line + line - gap.header.line, column };
-}
-
-/** The position just after a text. */
-function endOf(bytes: Uint8Array): Position {
-  const lines = readableText(bytes).split('\n');
-  return { line: lines.length, column: lines.at(-1)!.length + 1 };
 }

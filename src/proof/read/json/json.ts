@@ -3,7 +3,7 @@ import type { Model, Path } from '../../../kernel/model/model.js';
 import { withFailures } from '../../../model/failures/omissions.js';
 import { Definitions } from '../../../model/notation/definitions.js';
 import { modelDiagnostic } from '../../../model/notation/explain-execution.js';
-import { isSpace } from '../../../support/input/bytes.js';
+import { GrowingBuffer, isSpace } from '../../../support/input/bytes.js';
 import {
   type Diagnostic,
   type Invalid,
@@ -11,12 +11,12 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import { decode } from '../../../support/input/encoding/encoding.js';
 import { formatValidator } from '../../../support/input/json/document.js';
 import { type Located, locateJson, parseLocated } from '../../../support/input/json/located.js';
 import { parseQuickly } from '../../../support/input/json/quick-json.js';
+import { MAX_VALUES } from '../../../support/input/json/size.js';
 import { validator } from '../../../support/input/json/validate.js';
-import { LINE_FEED, LineSplitter, tooLong } from '../../../support/input/lines.js';
+import { LINE_FEED, LineSplitter } from '../../../support/input/lines.js';
 import type { ChainReader, LinkSyntax } from '../chain-reader.js';
 import { type SuppliedModel, withDefaultProblem } from '../model-line.js';
 import { type ChainHeader, pass, type ReadResult, type StepConsumer } from '../step.js';
@@ -32,9 +32,6 @@ const MAX_PENDING = 256 * 1024 * 1024;
 
 /** Memory overhead per buffered execution, in bytes. */
 const PENDING_COST = 200;
-
-/** Maximum size of an execution that is parsed without checking its memory use. */
-const MAX_PARSED = 1 << 16;
 
 /** An execution in the file. */
 interface ExecutionData {
@@ -65,8 +62,9 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
   /** The index of the current execution. */
   #count = 0;
   #lastExecutionAt: Position | undefined;
-  #pending: { readonly bytes: Uint8Array; readonly at: Position }[] = [];
-  #pendingSize = 0;
+  /** The executions that came before the model, and where each ends in `#pendingBytes`. */
+  #pending: { readonly end: number; readonly at: Position }[] = [];
+  #pendingBytes = new GrowingBuffer();
 
   constructor(
     readonly start: (header: ChainHeader) => Consumer,
@@ -149,10 +147,7 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
   }
 
   #parseHeader({ bytes, shift }: HeaderText): Located | Invalid {
-    const decoded = decode(bytes, { line: 1, column: 1 });
-    if (decoded.kind === 'text') return parseLocated(decoded.text, shift);
-    const { at, ...rest } = decoded.diagnostic;
-    return { kind: 'invalid', diagnostic: { ...rest, at: at && shift(at.line, at.column) } };
+    return parseLocated(bytes, shift);
   }
 
   #setModel(header: Located): ReadResult | undefined {
@@ -169,18 +164,26 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
   #element(bytes: Uint8Array, at: Position): ReadResult | undefined {
     if (bytes.length === 0) return invalid('format.syntax', at, 'expected an execution');
     if (this.#model) return this.#execution(bytes, 0, bytes.length, at);
-    this.#pendingSize += bytes.length + PENDING_COST;
-    if (this.#pendingSize > MAX_PENDING) return toInvalid(tooLong(at));
-    this.#pending.push({ bytes: new Uint8Array(bytes), at });
-    return undefined;
+    this.#pendingBytes.add(bytes);
+    const end = this.#pendingBytes.length;
+    const count = this.#pending.push({ end, at });
+    if (end + count * PENDING_COST <= MAX_PENDING) return undefined;
+    const limit = `${MAX_PENDING / 2 ** 20} MiB`;
+    const message = `the executions before the model exceed the memory limit of ${limit}`;
+    return invalid('format.too-long', at, message, 'move "executions" after all other fields');
   }
 
   #readPending(): ReadResult | undefined {
-    for (const { bytes, at } of this.#pending) {
-      const stop = this.#execution(bytes, 0, bytes.length, at);
+    const { bytes } = this.#pendingBytes;
+    let start = 0;
+    for (const { end, at } of this.#pending) {
+      const execution = bytes.subarray(start, end);
+      const stop = this.#execution(execution, 0, execution.length, at);
       if (stop) return stop;
+      start = end;
     }
     this.#pending = [];
+    this.#pendingBytes = new GrowingBuffer();
     return undefined;
   }
 
@@ -251,14 +254,14 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
 
   /** Parses an execution that the scanner cannot read. Positions are computed only on an error. */
   #parseExecution(bytes: Uint8Array, at: Position): ReadResult | undefined {
-    const value = parseQuickly(bytes, MAX_PARSED);
+    const value = parseQuickly(bytes, MAX_VALUES);
     if (value !== undefined && !executionFault({ kind: 'value', value, at: () => at }))
       return this.#passData(value as ExecutionData, at, () => this.#locate(bytes, at));
     const parsed = this.#locate(bytes, at);
     if (parsed.kind === 'invalid') return parsed;
     const fault = executionFault(parsed);
     if (fault) return toInvalid(fault);
-    return this.#passData(parsed.value as ExecutionData, parsed.at([]), () => parsed);
+    return this.#passData(parsed.value as ExecutionData, at, () => parsed);
   }
 
   #passData(
@@ -304,7 +307,7 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
 
   /** Parses an execution's text and records the positions of its parts. */
   #locate(bytes: Uint8Array, at: Position): Located | Invalid {
-    return locateJson(bytes, at, this.#pointer(this.#count));
+    return locateJson(bytes, at, { pointer: this.#pointer(this.#count) });
   }
 
   /**

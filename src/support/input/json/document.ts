@@ -1,31 +1,40 @@
-import { once } from '../../collections/lazy.js';
 import { type Invalid, type Position, toInvalid } from '../diagnostic.js';
 import { type FormatName, formatNamed, otherFormat, versionFault } from '../format.js';
-import { type Located, locateJson, pointerOf } from './located.js';
+import { type Located, locateJson } from './located.js';
 import { minimalDocument } from './minimal-documents.js';
+import { positionAt, startingAt } from './positions.js';
 import { parseQuickly } from './quick-json.js';
+import { MAX_VALUES } from './size.js';
 import { type Validate, validator } from './validate.js';
 
 /** Creates a reader that parses a whole JSON document and validates it against the schema. */
 export function documentReader(
   format: FormatName,
   schema: object,
+  maxValues = MAX_VALUES,
 ): (bytes: Uint8Array) => Located | Invalid {
   const validate = formatValidator(format, schema);
   return (bytes) => {
-    const value = parseQuickly(bytes, bytes.length);
-    const quick: Located = { kind: 'value', value, at: positionsIn(bytes) };
-    if (value !== undefined && isValid(quick, validate)) return quick;
-    const json = locateJson(bytes, START);
-    if (json.kind === 'invalid') return json;
-    const fault = validate(json);
-    return fault ? toInvalid(fault) : json;
+    const json = locateJson(bytes, START, { maxValues });
+    if (json.kind === 'value') {
+      const fault = validate(json);
+      return fault ? toInvalid(fault) : json;
+    }
+    if (json.diagnostic.code !== 'format.too-deep') return json;
+
+    // A proof's statements may nest deeply, so depth alone does not make a document invalid.
+    const deep: Located = {
+      kind: 'value',
+      value: parseQuickly(bytes, maxValues),
+      at: (path) => positionAt(bytes, path, startingAt(START)),
+    };
+    return deep.value !== undefined && isValid(deep, validate) ? deep : json;
   };
 }
 
 const START: Position = { line: 1, column: 1 };
 
-/** Treats a value that overflows the validator's stack as invalid. `locateJson` finds the cause. */
+/** Treats a value that overflows the validator's stack as invalid. */
 function isValid(value: Located, validate: Validate): boolean {
   try {
     return validate(value) === undefined;
@@ -33,18 +42,6 @@ function isValid(value: Located, validate: Validate): boolean {
     if (error instanceof RangeError) return false;
     throw error;
   }
-}
-
-/**
- * Computes positions lazily, as they are rarely needed. Very large documents get only a pointer.
- */
-function positionsIn(bytes: Uint8Array): Located['at'] {
-  const located = once(() => locateJson(bytes, START));
-  return (path) => {
-    const json = located();
-    if (json.kind === 'value') return json.at(path);
-    return { ...START, pointer: pointerOf(path) };
-  };
 }
 
 /** Validates a document or stream header: first its format and version, then its schema. */

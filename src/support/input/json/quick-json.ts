@@ -1,13 +1,15 @@
 import { textOf } from '../bytes.js';
-import { COLON, JsonScanner } from './scanner.js';
+import { COLON } from './scanner.js';
+import { sizeOf } from './size.js';
 
 /**
  * Parses JSON with `JSON.parse`, which is fast but gives no positions and accepts duplicate keys.
- * Returns undefined if the input may be invalid or exceeds `limit` bytes, so that the caller can
- * fall back to `parseLocated`. Passing the number of `colons` outside strings saves two passes.
+ * Returns undefined if the input may be invalid or has too many values, so that the caller can
+ * fall back to `locateJson`. Passing the number of `colons` outside strings saves two passes.
  */
-export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number): unknown {
-  const text = bytes.length > limit ? undefined : textOf(bytes);
+export function parseQuickly(bytes: Uint8Array, maxValues: number, colons?: number): unknown {
+  const isTooLarge = bytes.length > maxValues && sizeOf(bytes).values > maxValues;
+  const text = isTooLarge ? undefined : textOf(bytes);
   if (text === undefined) return undefined;
   try {
     const value: unknown = JSON.parse(text);
@@ -24,7 +26,7 @@ export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number):
  * strings than the parsed value has keys.
  */
 function hasDuplicateKey(bytes: Uint8Array, keys: number): boolean {
-  return colonsIn(bytes) !== keys && colonsOutsideOfStrings(bytes) !== keys;
+  return colonsIn(bytes) !== keys && sizeOf(bytes).keys !== keys;
 }
 
 /**
@@ -38,7 +40,7 @@ function keysIn(value: unknown, hasEscapes: boolean): number | undefined {
     const next = rest.pop();
     if (typeof next !== 'object') continue;
     if (hasEscapes && hasBackslashKey(next)) return undefined;
-    if (Array.isArray(next)) for (const item of next) rest.push(item);
+    if (Array.isArray(next)) takeItems(next, rest);
     else count += takeFields(next as Readonly<Record<string, unknown>>, rest);
   }
   return count;
@@ -46,6 +48,11 @@ function keysIn(value: unknown, hasEscapes: boolean): number | undefined {
 
 function hasBackslashKey(value: object | null): boolean {
   return !Array.isArray(value) && Object.keys(value ?? {}).some((key) => key.includes('\\'));
+}
+
+/** Queues the items that may contain keys. */
+function takeItems(items: readonly unknown[], rest: unknown[]): void {
+  for (const item of items) if (typeof item === 'object') rest.push(item);
 }
 
 /** Queues the fields that may contain keys themselves, and returns the number of fields. */
@@ -62,13 +69,5 @@ function takeFields(fields: Readonly<Record<string, unknown>>, rest: unknown[]):
 function colonsIn(bytes: Uint8Array): number {
   let count = 0;
   for (let i = 0; i < bytes.length; i++) if (bytes[i] === COLON) count++;
-  return count;
-}
-
-function colonsOutsideOfStrings(bytes: Uint8Array): number {
-  const scanner = new JsonScanner(Number.POSITIVE_INFINITY);
-  let count = 0;
-  for (let i = scanner.next(bytes, 0); i < bytes.length; i = scanner.next(bytes, i + 1))
-    if (bytes[i] === COLON) count++;
   return count;
 }

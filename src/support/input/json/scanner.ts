@@ -6,7 +6,7 @@ export const COLON = 0x3a;
 export const OPEN_ARRAY = 0x5b;
 export const CLOSE_ARRAY = 0x5d;
 export const CLOSE_OBJECT = 0x7d;
-const OPEN_OBJECT = 0x7b;
+export const OPEN_OBJECT = 0x7b;
 const BACKSLASH = 0x5c;
 
 /** No key or name that a reader looks for is longer, even if each character is escaped. */

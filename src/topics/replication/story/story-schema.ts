@@ -114,7 +114,7 @@ const step = {
 } as const;
 
 /** Maximum number of steps in a story. */
-export const MAX_STEPS = 9999;
+const MAX_STEPS = 9999;
 
 export const replicationSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',

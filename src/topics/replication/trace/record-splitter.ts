@@ -10,6 +10,7 @@ import {
 import { decode } from '../../../support/input/encoding/encoding.js';
 import { locateJson } from '../../../support/input/json/located.js';
 import { parseQuickly } from '../../../support/input/json/quick-json.js';
+import { MAX_VALUES } from '../../../support/input/json/size.js';
 import { MAX_LINE_BYTES, tooLong } from '../../../support/input/lines.js';
 import { damagedJsonTest } from './damaged-line.js';
 import type { TraceMapping } from './event.js';
@@ -78,7 +79,7 @@ export class RecordSplitter<Result> {
     if (this.#open === undefined) this.#decodingError = undefined;
     // Fast path for the usual case of one JSON object per line.
     if (this.#open === undefined && this.#parsers.length === 0 && isSingleObject(text)) {
-      const value = parseQuickly(bytes, MAX_LINE_BYTES) as object | undefined;
+      const value = parseQuickly(bytes, MAX_VALUES) as object | undefined;
       if (value) return this.take({ value, line, column: 1, text, parser: undefined });
     }
     const decoded = text.includes('\ufffd') && decode(bytes, { line, column: 1 });
@@ -199,9 +200,15 @@ export class RecordSplitter<Result> {
 
   #complete(text: string, at: Position): Result | Invalid | undefined {
     if (this.#decodingError) return this.#decodingError;
-    const value = parseQuickly(bytesOf(text), MAX_LINE_BYTES) as object | undefined;
-    if (value === undefined) return notJson({ text, at });
-    return this.take({ value, line: at.line, column: at.column, text, parser: undefined });
+    const bytes = bytesOf(text);
+    let value = parseQuickly(bytes, MAX_VALUES);
+    if (value === undefined) {
+      const json = locateJson(bytes, at);
+      if (json.kind === 'invalid') return json;
+      value = json.value;
+    }
+    const { line, column } = at;
+    return this.take({ value: value as object, line, column, text, parser: undefined });
   }
 }
 

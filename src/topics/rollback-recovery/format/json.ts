@@ -2,6 +2,7 @@ import type { Message, Run } from '../../../model/events/run.js';
 import { invalid, type Position } from '../../../support/input/diagnostic.js';
 import { documentReader } from '../../../support/input/json/document.js';
 import type { Located } from '../../../support/input/json/located.js';
+import { MAX_VALUES_IN_RUN } from '../../../support/input/json/size.js';
 import { count } from '../../../support/text/count.js';
 import type { RunFault } from '../run-fault.js';
 import { complete, type RunResult, rejectRun } from './result.js';
@@ -14,7 +15,7 @@ interface RunData {
   readonly events: Run['events'];
 }
 
-const readDocument = documentReader('run', runSchema);
+const readDocument = documentReader('run', runSchema, MAX_VALUES_IN_RUN);
 
 /** Reads a run in JSON. */
 export function readJson(bytes: Uint8Array): RunResult {

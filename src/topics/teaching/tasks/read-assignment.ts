@@ -48,12 +48,14 @@ function parseAssignment(bytes: Uint8Array): AssignmentFile | Invalid {
   if ('kind' in listed) return listed;
 
   const tasks: SheetTask[] = [];
+  const indexByName = new Map<string, number>();
   for (const [index, item] of listed.entries()) {
     const task = taskOf(item, index, fields, json);
     if (task.kind === 'invalid') return task;
-    const namesake = tasks.findIndex(({ name }) => name.toLowerCase() === task.name.toLowerCase());
+    const namesake = indexByName.get(task.name.toLowerCase());
     tasks.push(task);
-    if (namesake >= 0) return nameClash([namesake, index], tasks, listed, json);
+    if (namesake !== undefined) return nameClash([namesake, index], tasks, listed, json);
+    indexByName.set(task.name.toLowerCase(), index);
   }
   const entries = listed.map(({ entry }, i) => ({ ...entry, text: tasks[i]!.text }));
   return { fields, entries, tasks };

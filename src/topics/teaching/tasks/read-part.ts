@@ -102,18 +102,18 @@ function chainPartOf(
   const withSize = (n: number): ChainTask | Invalid =>
     chainTaskOf({ ...data, model: { ...data.model, n } }, first, json, path);
   if (typeof data.model.n === 'number') return withSize(data.model.n);
-  const at = json.at([...path, 'model', 'n']);
+  const at = (): Position => json.at([...path, 'model', 'n']);
   const range = parseSizeRange(data.model.n);
   if (range === undefined)
-    return invalid('format.schema', at, '"n" must be a number, or a range such as "3..8"');
+    return invalid('format.schema', at(), '"n" must be a number, or a range such as "3..8"');
   const fault = sizeRangeFault(range);
-  if (fault) return invalid('format.schema', at, fault);
+  if (fault) return invalid('format.schema', at(), fault);
   const sizes: ChainTask[] = [];
   for (const n of sizesIn(range)) {
     const task = withSize(n);
     if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
     const impossible = whyImpossible(task, { ...data.model, n });
-    if (impossible) return invalid('format.schema', at, impossible, 'narrow the range');
+    if (impossible) return invalid('format.schema', at(), impossible, 'narrow the range');
     sizes.push(task);
   }
   return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
@@ -183,9 +183,9 @@ function parseEnds(
   json: Located,
   path: Path,
 ): Pick<ChainRequirements, 'from' | 'to'> | Invalid {
-  const from = parseEndpoint(data.from, model, first, json.at([...path, 'from']));
+  const from = parseEndpoint(data.from, model, first, () => json.at([...path, 'from']));
   if (from && 'kind' in from) return from;
-  const to = parseEndpoint(data.to, model, first, json.at([...path, 'to']));
+  const to = parseEndpoint(data.to, model, first, () => json.at([...path, 'to']));
   return to && 'kind' in to ? to : { from, to };
 }
 
@@ -193,15 +193,15 @@ function parseEndpoint(
   text: string | undefined,
   model: Model,
   first: number,
-  at: Position,
+  at: () => Position,
 ): Execution | Invalid | undefined {
   if (text === undefined) return undefined;
   const hint = `write it as in "${exampleFor(model, first).execution}" or "α^1"`;
   const read = readExecution(text, { model, reading: new Reading(false, first), hint });
-  if (read.kind === 'invalid') return toInvalid({ ...read.diagnostic, at });
-  if (read.kind === 'no-execution') return invalid('format.syntax', at, read.message, read.hint);
+  if (read.kind === 'invalid') return toInvalid({ ...read.diagnostic, at: at() });
+  if (read.kind === 'no-execution') return invalid('format.syntax', at(), read.message, read.hint);
   const fault = new PackedExecution(model).load(read.execution);
   return fault
-    ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model, first) })
+    ? toInvalid({ code: fault.code, at: at(), ...explainExecutionFault(fault, model, first) })
     : read.execution;
 }

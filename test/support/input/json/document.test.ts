@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { documentReader } from '../../../../src/support/input/json/document.js';
-import { slowTest } from '../../../law.js';
 import { found, type RejectionCase, testRejections } from '../../../refusals.js';
 
 const ofType = (type: string) => ({ type });
@@ -128,12 +127,10 @@ test('a schema without a type throws, because that is a programming error', () =
   expect(() => readRun(Buffer.from('{}'))).toThrow('missing type "object"');
 });
 
-slowTest('a very large document is accepted, and locates its values by JSON pointer only', () => {
-  const numbers = '0,'.repeat(1_200_000);
-  const json = read(Buffer.from(`${HEAD},"full":[${numbers}0]}`));
-  expect(json.kind === 'value' && json.at(['full', 2])).toEqual({
-    line: 1,
-    column: 1,
-    pointer: '/full/2',
+test('a deeply nested document is rejected for its depth only if it is also invalid', async () => {
+  const nested = '['.repeat(70) + ']'.repeat(70);
+  expect(await judge(`${HEAD},"full":${nested}}`)).toBeUndefined();
+  expect(read(Buffer.from(`${HEAD},"text":${nested}}`))).toMatchObject({
+    diagnostic: { code: 'format.too-deep' },
   });
 });

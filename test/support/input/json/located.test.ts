@@ -6,15 +6,15 @@ import { draws, law, premise, slowLaw } from '../../../law.js';
 const here = (line: number, column: number) => ({ line, column });
 
 /** The value of a text; throws where there is none. */
-function located(text: string, pointer?: string) {
-  const result = parseLocated(text, here, pointer);
+function located(text: string, pointer = '') {
+  const result = parseLocated(Buffer.from(text), here, { pointer });
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
   return result;
 }
 
 /** What is wrong with a text. */
 function wrong(text: string) {
-  const result = parseLocated(text, here);
+  const result = parseLocated(Buffer.from(text), here);
   if (result.kind === 'value') throw new Error('this is JSON');
   const { code, at, message } = result.diagnostic;
   return `${code} ${at?.line}:${at?.column} ${message}`;
@@ -121,9 +121,10 @@ slowLaw(
       },
       new Printer(value, () => stream.next().value!).text,
     );
-    const result = parseLocated(text, here);
+    const result = parseLocated(Buffer.from(text), here);
     premise(result.kind === 'value');
-    if (result.kind === 'value') expect(result.value).toEqual(JSON.parse(text));
+    const encodable = Buffer.from(text).toString();
+    if (result.kind === 'value') expect(result.value).toEqual(JSON.parse(encodable));
     else if (result.diagnostic.code !== 'format.duplicate-key')
       expect(() => JSON.parse(text)).toThrow();
   },
@@ -162,6 +163,8 @@ describe('invalid JSON is reported at the position of the error', () => {
     ['{"a":[1 2],', '1:9', 'unexpected "2"'],
     ['[1 "ab"]', '1:4', 'unexpected "\\"ab\\""'],
     [`[1 "${'a'.repeat(50)}"]`, '1:4', `unexpected "\\"${'a'.repeat(39)}…"`],
+    ['[1, // a\n2]', '1:5', 'unexpected "// a"'],
+    ['[1 /* a', '1:4', 'unexpected "/* a"'],
     ['["a\nb"]', '1:4', 'unterminated string'],
     ['["a\tb",\n1]', '1:4', 'control character "\\t" in a string'],
   ])('%j at %s: %s', (text, at, words) => {
@@ -174,6 +177,22 @@ describe('invalid JSON is reported at the position of the error', () => {
       'format.duplicate-key 1:23 duplicate key "b"',
     );
     expect(located('[{"a":1},{"a":2}]').value).toEqual([{ a: 1 }, { a: 2 }]);
+  });
+
+  test('a long run of blanks changes neither positions nor strings', () => {
+    const run = ' '.repeat(2000);
+    expect(wrong(`[1,${run}x]`)).toBe('format.syntax 1:2004 invalid JSON: unexpected "x"');
+    expect(wrong(`[1,${run}/**/2]`)).toBe('format.syntax 1:2004 invalid JSON: unexpected "/**/"');
+    const value = { [`\\${run}`]: [run, { ['__proto__']: null }] };
+    expect(located(run + JSON.stringify(value)).value).toEqual(value);
+  });
+
+  test('a text is rejected at the first value over the limit, even if it is valid JSON', () => {
+    const parse = (text: string) => parseLocated(Buffer.from(text), here, { maxValues: 4 });
+    expect(parse('[[1],"[,",3]').kind).toBe('value');
+    expect(parse('[[1],"[,",3,4]')).toMatchObject({
+      diagnostic: { code: 'format.too-long', at: { line: 1, column: 12 } },
+    });
   });
 
   test('nesting is limited to 64 levels, and brackets in strings do not count', () => {
@@ -212,7 +231,7 @@ describe('the location of a JSON value', () => {
   });
 
   test('is shifted to the position of the text in its file', () => {
-    const result = parseLocated('[\n x]', (line, column) => ({
+    const result = parseLocated(Buffer.from('[\n x]'), (line, column) => ({
       line: line + 10,
       column: column + 100,
     }));

@@ -1,17 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { locateJson } from '../../../../src/support/input/json/located.js';
 import { parseQuickly } from '../../../../src/support/input/json/quick-json.js';
+import {
+  firstFault,
+  parseWithEscapedKeys,
+} from '../../../../src/support/input/json/strict-json.js';
 import { draws, law, premise } from '../../../law.js';
 
 const LIMIT = 1 << 16;
 const quickly = (text: string) => parseQuickly(Buffer.from(text), LIMIT);
 
 /** The value of a text; undefined if it is not JSON, or gives a key twice. */
-const located = (text: string) => {
-  const result = locateJson(Buffer.from(text), { line: 1, column: 1 });
-  return result.kind === 'value' ? result.value : undefined;
-};
+const located = (text: string) =>
+  firstFault(text, LIMIT) === undefined ? parseWithEscapedKeys(text) : undefined;
 
 /** JSON, with a few characters put in the place of others. */
 const damaged = fc
@@ -61,13 +62,13 @@ test.each([
   ['it is cut off', '{'],
   ['it is empty', ''],
   ['it starts with a byte-order mark', '\ufeff{}'],
-  ['it is longer than the limit', `${' '.repeat(LIMIT)}1`],
+  ['it has too many values', JSON.stringify(Array(LIMIT + 1).fill(0))],
 ])('the fast parser returns undefined for a text if %s', (_, text) => {
   expect(quickly(text)).toBeUndefined();
 });
 
-test('the fast parser accepts a text exactly at the length limit', () => {
-  expect(quickly('1'.padStart(LIMIT))).toBe(1);
+test('the fast parser accepts a text with exactly the maximum number of values', () => {
+  expect(quickly(JSON.stringify(Array(LIMIT).fill(0)))).toHaveLength(LIMIT);
 });
 
 test('the fast parser returns undefined for invalid UTF-8', () => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseStory } from '../../../../src/topics/replication/story/parse-story.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
-import { withoutSurplusSteps } from '../../../../src/topics/replication/story/surplus-steps.js';
 
 function storyBytes(steps: readonly object[], fields: object = {}): Buffer {
   const story = { format: 'sameview/replication', version: 1, servers: 3, ...fields, steps };
@@ -20,21 +19,13 @@ function rejection(bytes: Buffer): object | undefined {
   return impossible && result.impossible(impossible);
 }
 
-test.each([10_000, 10_001, 650_000])('a story with %i steps is rejected at its steps', (length) => {
+test.each([10_000, 400_000])('a story with %i steps is rejected at its steps', (length) => {
   const bytes = storyBytes(Array(length).fill({ request: 'a1 x=1', to: 0 }), { title: '"[{,\\' });
   expect(rejection(bytes)).toMatchObject({
     code: 'format.schema',
     at: { line: 1, column: bytes.indexOf('"steps":') + '"steps":'.length + 1, pointer: '/steps' },
     message: 'steps must have at most 9999 entries',
   });
-});
-
-test('only steps beyond the limit are left out before parsing', () => {
-  const within = storyBytes(requests(9999), { title: 'steps', state: requests(20_000) });
-  expect(withoutSurplusSteps(within)).toBe(within);
-
-  const shortened = Buffer.from(withoutSurplusSteps(storyBytes(requests(20_000))));
-  expect(JSON.parse(shortened.toString()).steps).toHaveLength(10_000);
 });
 
 test('a story is rejected at the request that would take it over the memory limit', () => {

@@ -139,3 +139,10 @@ test.each(['the “event” loop is up', "{'port': 80}", 'event: tick', '}', 'st
     expect(await between(line)).toBe('accepted');
   },
 );
+
+test('a key with a backslash is read like any other key', async () => {
+  const event = { ...vote('b'), 'C:\\logs': 1 };
+  expect(await checkTrace(ndjson([HEADER, event]))).toMatchObject({
+    diagnostic: { code: 'format.schema', at: { pointer: '/C:\\logs' } },
+  });
+});

@@ -5,8 +5,10 @@ import {
   type Position,
   toInvalid,
 } from '../../../../support/input/diagnostic.js';
-import { type Located, locateJson, pointerOf } from '../../../../support/input/json/located.js';
+import { type Located, locateJson } from '../../../../support/input/json/located.js';
+import { pointerOf, positionAt, startingAt } from '../../../../support/input/json/positions.js';
 import { parseQuickly } from '../../../../support/input/json/quick-json.js';
+import { MAX_VALUES_IN_RUN } from '../../../../support/input/json/size.js';
 import { LINE_FEED, MAX_LINE_BYTES } from '../../../../support/input/lines.js';
 import type { Reader } from '../../../../support/input/reader.js';
 import { catchTimeout } from '../../../../support/input/time-limit.js';
@@ -107,12 +109,11 @@ export class SpansReader implements Reader<RunResult> {
   /** Programs also print unrelated text in braces, so only malformed spans are rejected. */
   #readDocument(part: ExportPart): Invalid | undefined {
     const text = asJson(part.text);
-    const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);
-    if (value !== undefined)
-      return catchTimeout(startOf, () => this.#readSpans(value, { ...part, text }));
-    if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
-      return invalidJson(text, part);
-    this.#firstError ??= invalidJson(text, part);
+    const json = parseDocument(text, part);
+    if (json.kind === 'value')
+      return catchTimeout(startOf, () => this.#readSpans(json.value, { ...part, text }));
+    if (part.kind === 'document' && SPAN_ID.test(readableText(text))) return json;
+    this.#firstError ??= json;
     return this.#skip(part);
   }
 
@@ -134,7 +135,10 @@ export class SpansReader implements Reader<RunResult> {
       // A line number no longer identifies the first document if another starts on that line.
       if (column > 1 && (this.#firstDocument?.line ?? line) === line)
         this.#firstDocument = { text: undefined, line };
-      this.#firstDocument ??= { text: text.slice(0, MAX_LINE_BYTES), line };
+      this.#firstDocument ??= {
+        text: text.length > MAX_LINE_BYTES ? undefined : text.slice(),
+        line,
+      };
     }
     return undefined;
   }
@@ -210,10 +214,9 @@ function asJson(text: Uint8Array): Uint8Array {
 
 type Path = readonly (string | number)[];
 
-/** If the text is unavailable or too large, a value is located only by its JSON pointer. */
+/** If the text is unavailable, a value is located only by its JSON pointer. */
 function positionIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
-  const json = text && locateJson(text, start);
-  return json?.kind === 'value' ? json.at(path) : { ...start, pointer: pointerOf(path) };
+  return text ? positionAt(text, path, startingAt(start)) : { ...start, pointer: pointerOf(path) };
 }
 
 /**
@@ -245,12 +248,10 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
   ];
 }
 
-/** Locates a JSON error, unless the document has too many values for that. */
-function invalidJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
-  const start: Position = { line, column };
-  const json = locateJson(text, start);
-  if (json.kind === 'value') throw new Error('the fast parser rejected valid JSON');
-  if (json.diagnostic.code !== 'format.too-long') return json;
-  const hint = 'split the document to get an exact location';
-  return invalid('format.syntax', start, 'invalid JSON or a duplicate key', hint);
+/** Parses a part's text. The splitter has counted its colons, which saves a pass over it. */
+function parseDocument(text: Uint8Array, part: ExportPart): Omit<Located, 'at'> | Invalid {
+  const value = parseQuickly(text, MAX_VALUES_IN_RUN, text === part.text ? part.colons : undefined);
+  if (value !== undefined) return { kind: 'value', value };
+  const { line, column } = part;
+  return locateJson(text, { line, column }, { maxValues: MAX_VALUES_IN_RUN });
 }

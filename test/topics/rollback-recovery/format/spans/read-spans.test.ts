@@ -439,3 +439,8 @@ test('every spans.* error code has a test case', () => {
     codesWithoutRow(/^spans\./, ['spans.too-large', ...WRONG.map(([, , code]) => code)]),
   ).toEqual([]);
 });
+
+test('an export may have a key with a backslash', async () => {
+  const exported = JSON.parse(readFileSync(`${FILES}jaeger.json`, 'utf8'));
+  expect(await answer(JSON.stringify({ ...exported, 'C:\\logs': 1 }))).toEqual(STORY);
+});
