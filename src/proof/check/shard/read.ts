@@ -16,6 +16,7 @@ import {
 } from '../../../support/input/diagnostic.js';
 import type { TextSource } from '../../../support/input/input.js';
 import { documentReader } from '../../../support/input/json/document.js';
+import { withoutSchemaKey } from '../../../support/input/json/format-properties.js';
 import type { Located } from '../../../support/input/json/located.js';
 import { MAX_LINE_BYTES } from '../../../support/input/lines.js';
 import { read, WholeReader } from '../../../support/input/reader.js';
@@ -67,7 +68,7 @@ export function parseShardResult(bytes: Uint8Array): ReadShardResult {
 
 function digestFault(json: Located): Diagnostic | undefined {
   const { digest, ...data } = json.value as Data;
-  if (digest === digestOf(data)) return undefined;
+  if (digest === digestOf(withoutSchemaKey(data))) return undefined;
   const message =
     'the digest does not match the other fields, so the result was edited or ' + 'corrupted';
   return { code: 'shard.digest', at: json.at(['digest']), message, hint: 'check the shard again' };

@@ -1,3 +1,4 @@
+import { formatProperties } from '../../../support/input/json/format-properties.js';
 import { headerSchema, modelSchema } from '../../read/json/schema.js';
 
 const count = { type: 'string', pattern: '^(0|[1-9][0-9]{0,9999})$' } as const;
@@ -11,7 +12,7 @@ export const shardSchema = {
     'written as in "0000 p0@1-p3".',
   type: 'object',
   properties: {
-    format: { const: 'sameview/shard' },
+    ...formatProperties('shard'),
     version: { const: 1 },
     tool: {
       type: 'string',
@@ -55,7 +56,7 @@ export const shardSchema = {
     digest: {
       type: 'string',
       pattern: '^sha256:[0-9a-f]{64}$',
-      description: 'SHA-256 of all other fields as canonical JSON (RFC 8785).',
+      description: 'SHA-256 of all other fields except "$schema", as canonical JSON (RFC 8785).',
     },
   },
   required: ['format', 'version', 'tool', 'model', 'shard', 'state', 'digest'],

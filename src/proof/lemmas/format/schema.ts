@@ -1,3 +1,5 @@
+import { formatProperties } from '../../../support/input/json/format-properties.js';
+
 /**
  * The JSON Schema (2020-12) for proofs. It covers only structure: the parser checks names, and the
  * kernel checks validity.
@@ -111,13 +113,13 @@ export const proofSchema = {
     'model is optional.',
   ...record(
     {
-      format: { const: 'sameview/proof' },
+      ...formatProperties('proof'),
       version: { const: 1 },
       model,
       lemmas: list('lemma'),
       theorem: list('statement'),
     },
-    ['model', 'lemmas'],
+    ['$schema', 'model', 'lemmas'],
   ),
   $defs: { lemma, clause, statement, selection },
 };

@@ -2,6 +2,7 @@ import { type Model, VALIDITIES } from '../../../kernel/model/model.js';
 import { FAILURES } from '../../../model/failures/failure-kinds.js';
 import { OMISSION_KINDS } from '../../../model/failures/omissions.js';
 import { isBinaryCrashModel, normalizeModel } from '../../../model/variant.js';
+import { formatProperties } from '../../../support/input/json/format-properties.js';
 
 /**
  * The JSON Schemas (2020-12) for the chain formats. Numbers are left to model validation, which
@@ -122,7 +123,6 @@ export function versionOf(model: Model): number {
   return isBinaryCrashModel(model) ? 1 : 2;
 }
 
-const format = { const: 'sameview/chain' } as const;
 const versions = { enum: [1, 2, 3] } as const;
 
 export const executionSchema = { $schema: DIALECT, ...execution } as const;
@@ -132,7 +132,7 @@ export const headerSchema = {
   $schema: DIALECT,
   type: 'object',
   properties: {
-    format,
+    ...formatProperties('chain'),
     version: versions,
     model: modelV3,
     executions: { type: 'array', maxItems: 0 },
@@ -156,7 +156,7 @@ export const chainSchema = {
     'in its model, and only version 3 has a problem.',
   type: 'object',
   properties: {
-    format,
+    ...formatProperties('chain'),
     version: versions,
     model: modelV3,
     executions: { type: 'array', items: { $ref: '#/$defs/execution' } },

@@ -1,3 +1,4 @@
+import { formatProperties } from '../../../support/input/json/format-properties.js';
 import { BREAKABLE_RULES } from '../protocol/rule.js';
 
 /**
@@ -122,7 +123,7 @@ export const replicationSchema = {
   description: 'A Multi-Paxos story: the initial state of the servers and a list of steps.',
   type: 'object',
   properties: {
-    format: { const: 'sameview/replication' },
+    ...formatProperties('replication'),
     version: { const: 1 },
     title: { type: 'string', minLength: 1 },
     servers: { type: 'integer', minimum: 1, maximum: 20 },

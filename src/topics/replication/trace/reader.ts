@@ -8,6 +8,7 @@ import {
   toInvalid,
 } from '../../../support/input/diagnostic.js';
 import { formatValidator } from '../../../support/input/json/document.js';
+import { withoutSchemaKey } from '../../../support/input/json/format-properties.js';
 import { type Located, locateJson } from '../../../support/input/json/located.js';
 import { validator } from '../../../support/input/json/validate.js';
 import { LineSplitter } from '../../../support/input/lines.js';
@@ -380,8 +381,8 @@ function isHeader(value: unknown): boolean {
   return Object(value).format === 'sameview/replication-trace';
 }
 
-function sortedJson(value: unknown): string {
-  return JSON.stringify(value, (_, it) =>
+function sortedJson(header: object): string {
+  return JSON.stringify(withoutSchemaKey(header), (_, it) =>
     it?.constructor === Object ? Object.fromEntries(Object.entries(it).sort()) : it,
   );
 }

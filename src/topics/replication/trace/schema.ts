@@ -1,3 +1,4 @@
+import { formatProperties } from '../../../support/input/json/format-properties.js';
 import { type EventShapes, list, name, object } from './fields.js';
 import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
 import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
@@ -28,7 +29,7 @@ export function eventSchema(shapes: EventShapes) {
 const header = {
   type: 'object',
   properties: {
-    format: { const: 'sameview/replication-trace' },
+    ...formatProperties('replication-trace'),
     version: { const: 1 },
     servers: {
       type: 'array',

@@ -1,3 +1,5 @@
+import { formatProperties } from '../../../support/input/json/format-properties.js';
+
 /**
  * The JSON Schema (2020-12) for a run. Indices are checked separately, for better error messages.
  */
@@ -70,7 +72,7 @@ export const runSchema = {
     'receive.',
   type: 'object',
   properties: {
-    format: { const: 'sameview/run' },
+    ...formatProperties('run'),
     version: { const: 1 },
     names: {
       type: 'array',

@@ -1,4 +1,5 @@
 import { modelSchema } from '../../../proof/read/json/schema.js';
+import { formatProperties } from '../../../support/input/json/format-properties.js';
 import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from '../grading/assignment.js';
 import { ENTRY_TYPES, MAX_OWN_SIZE } from './exercise-entry.js';
@@ -114,7 +115,7 @@ export const assignmentSchema = {
   description: 'What students must submit, and how it is graded.',
   type: 'object',
   properties: {
-    format: { const: 'sameview/assignment' },
+    ...formatProperties('assignment'),
     version: { enum: [1, 2] },
     title: { type: 'string', minLength: 1 },
     first: {

@@ -25,7 +25,12 @@ export async function draftAssignment(
   const options = withSecrets(typed, earlier);
   const typedList = typedTaskList(options);
   const roster = options.roster && recordPath && relativeTo(file.path, recordPath);
-  const header = { format: 'sameview/assignment', version: 2, title: undefined };
+  const header = {
+    $schema: undefined,
+    format: 'sameview/assignment',
+    version: 2,
+    title: undefined,
+  };
   const data: AssignmentData = {
     ...header,
     ...earlier?.fields,
