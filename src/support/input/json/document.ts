@@ -2,7 +2,7 @@ import { type Invalid, type Position, toInvalid } from '../diagnostic.js';
 import { type FormatName, formatNamed, otherFormat, versionFault } from '../format.js';
 import { type Located, locateJson } from './located.js';
 import { minimalDocument } from './minimal-documents.js';
-import { positionAt, startingAt } from './positions.js';
+import { JsonPositions, startingAt } from './positions.js';
 import { parseQuickly } from './quick-json.js';
 import { MAX_VALUES } from './size.js';
 import { type Validate, validator } from './validate.js';
@@ -23,10 +23,11 @@ export function documentReader(
     if (json.diagnostic.code !== 'format.too-deep') return json;
 
     // A proof's statements may nest deeply, so depth alone does not make a document invalid.
+    const positions = new JsonPositions(bytes, startingAt(START));
     const deep: Located = {
       kind: 'value',
       value: parseQuickly(bytes, maxValues),
-      at: (path) => positionAt(bytes, path, startingAt(START)),
+      at: (path) => positions.at(path),
     };
     return deep.value !== undefined && isValid(deep, validate) ? deep : json;
   };

@@ -16,76 +16,99 @@ export function startingAt(start: Position): Shift {
   });
 }
 
-/**
- * Finds the value at `path` in valid JSON, or else its nearest parent. Each call scans the text,
- * because a table of all positions would take more memory than the values do.
- * @param pointer the JSON pointer of the whole text in its file
- */
-export function positionAt(bytes: Uint8Array, path: Path, shift: Shift, pointer = ''): Position {
-  let offset = leadingSpaces(bytes);
-  let depth = 0;
-  for (const key of path) {
-    const child = childOffset(bytes, offset, String(key));
-    if (child === undefined) break;
-    offset = child;
-    depth++;
-  }
-
-  const { line, column } = positionAfter(bytes.subarray(0, offset));
-  return { ...shift(line, column), pointer: pointer + pointerOf(path.slice(0, depth)) };
-}
-
 /** Converts a path to a JSON pointer. */
 export function pointerOf(path: Path): string {
   return path.map((key) => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
-/** The position just after a text. Columns count UTF-16 code units. */
-export function positionAfter(bytes: Uint8Array): Position {
-  const lineStart = bytes.lastIndexOf(LINE_FEED) + 1;
-  let line = 1;
-  for (let i = 0; i < lineStart; i++) if (bytes[i] === LINE_FEED) line++;
-  return { line, column: readableText(bytes.subarray(lineStart)).length + 1 };
+/** The position after UTF-8 text that begins at `start`. Columns count UTF-16 code units. */
+export function positionAfter(bytes: Uint8Array, start: Position = START): Position {
+  let { line, column } = start;
+  for (let i = 0; i < bytes.length; i++) {
+    const byte = bytes[i] ?? 0;
+    if (byte === LINE_FEED) {
+      line++;
+      column = 1;
+    } else if ((byte & 0xc0) !== 0x80) {
+      column += byte >= 0xf0 ? 2 : 1;
+    }
+  }
+  return { line, column };
 }
 
-/** The offset of an item or field of the value at `start`, or undefined if it has no such part. */
-function childOffset(bytes: Uint8Array, start: number, key: string): number | undefined {
-  if (bytes[start] === OPEN_ARRAY) return itemOffset(bytes, start, Number(key));
-  return bytes[start] === OPEN_OBJECT ? fieldOffset(bytes, start, key) : undefined;
-}
+const START: Position = { line: 1, column: 1 };
 
-function itemOffset(bytes: Uint8Array, start: number, index: number): number | undefined {
-  let count = 0;
-  for (const separator of separatorsIn(bytes, start)) {
-    if (count++ !== index) continue;
-    const offset = offsetAfter(bytes, separator);
+/** The number of bytes between two remembered positions. */
+const BLOCK_SIZE = 1024;
+
+/**
+ * Finds values in valid JSON. A table of all positions would take more memory than the values do,
+ * so it scans only the arrays and objects that a path leads through, and each of them once.
+ */
+export class JsonPositions {
+  /** The separators of each array or object that has been scanned, by its offset. */
+  readonly #separators = new Map<number, readonly number[]>();
+  readonly #blockStarts: Position[] = [START];
+
+  /** @param pointer the JSON pointer of the whole text in its file */
+  constructor(
+    readonly bytes: Uint8Array,
+    readonly shift: Shift,
+    readonly pointer = '',
+  ) {}
+
+  /** The position of the value at `path`, or else of its nearest parent. */
+  at(path: Path): Position {
+    let offset = leadingSpaces(this.bytes);
+    let depth = 0;
+    for (const key of path) {
+      const child = this.#childOffset(offset, String(key));
+      if (child === undefined) break;
+      offset = child;
+      depth++;
+    }
+
+    const { line, column } = this.#positionOf(offset);
+    return { ...this.shift(line, column), pointer: this.pointer + pointerOf(path.slice(0, depth)) };
+  }
+
+  /** The offset of an item or field of the value at `start`, if it has that part. */
+  #childOffset(start: number, key: string): number | undefined {
+    const { bytes } = this;
+    if (bytes[start] !== OPEN_ARRAY && bytes[start] !== OPEN_OBJECT) return undefined;
+    const separators = this.#separators.get(start) ?? separatorsIn(bytes, start);
+    this.#separators.set(start, separators);
+
+    const isAfterKey = (offset: number, index: number): boolean =>
+      bytes[offset] === COLON &&
+      jsonIn(readableText(bytes.subarray((separators[index - 1] ?? start) + 1, offset))) === key;
+    const before =
+      bytes[start] === OPEN_ARRAY ? separators[Number(key)] : separators.find(isAfterKey);
+    if (before === undefined) return undefined;
+
+    const offset = before + 1 + leadingSpaces(bytes.subarray(before + 1));
     return bytes[offset] === CLOSE_ARRAY ? undefined : offset;
   }
-  return undefined;
-}
 
-function fieldOffset(bytes: Uint8Array, start: number, key: string): number | undefined {
-  let previous = start;
-  for (const separator of separatorsIn(bytes, start)) {
-    if (bytes[separator] === COLON) {
-      const writtenKey = readableText(bytes.subarray(previous + 1, separator));
-      if (jsonIn(writtenKey) === key) return offsetAfter(bytes, separator);
+  #positionOf(offset: number): Position {
+    const starts = this.#blockStarts;
+    const block = Math.floor(offset / BLOCK_SIZE);
+    for (let next = starts.length; next <= block; next++) {
+      const previous = this.bytes.subarray((next - 1) * BLOCK_SIZE, next * BLOCK_SIZE);
+      starts.push(positionAfter(previous, starts.at(-1)));
     }
-    previous = separator;
+    return positionAfter(this.bytes.subarray(block * BLOCK_SIZE, offset), starts[block]);
   }
-  return undefined;
 }
 
 /** The offsets of the opening bracket at `start`, and of the commas and colons directly in it. */
-function* separatorsIn(bytes: Uint8Array, start: number): Generator<number> {
+function separatorsIn(bytes: Uint8Array, start: number): readonly number[] {
   const scanner = new JsonScanner(1);
+  const separators: number[] = [];
   let offset = scanner.next(bytes, start);
   while (offset < bytes.length && scanner.depth > 0) {
-    if (bytes[offset] !== QUOTE) yield offset;
+    if (bytes[offset] !== QUOTE) separators.push(offset);
     offset = scanner.next(bytes, offset + 1);
   }
-}
-
-function offsetAfter(bytes: Uint8Array, separator: number): number {
-  return separator + 1 + leadingSpaces(bytes.subarray(separator + 1));
+  return separators;
 }

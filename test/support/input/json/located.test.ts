@@ -221,6 +221,14 @@ describe('the location of a JSON value', () => {
     expect(json.at(['__proto__'])).toEqual({ line: 1, column: 1, pointer: '' });
   });
 
+  test('is correct throughout a long text, in any order of lookups', () => {
+    const text = `[${Array(300).fill('"é😀€", "a",\n0').join(',')}]`;
+    const json = located(text);
+    for (const line of [300, 1, 150, 299]) {
+      expect(json.at([3 * line - 2])).toMatchObject({ line, column: line === 1 ? 10 : 11 });
+    }
+  });
+
   test('escapes / and ~ in its JSON pointer', () => {
     const json = located('{"a/b":{"~1":{"":[7]}}}', '/executions/3');
     expect(json.at(['a/b', '~1', '', 0])).toEqual({

@@ -6,7 +6,7 @@ import {
   toInvalid,
 } from '../../../../support/input/diagnostic.js';
 import { type Located, locateJson } from '../../../../support/input/json/located.js';
-import { pointerOf, positionAt, startingAt } from '../../../../support/input/json/positions.js';
+import { JsonPositions, pointerOf, startingAt } from '../../../../support/input/json/positions.js';
 import { parseQuickly } from '../../../../support/input/json/quick-json.js';
 import { MAX_VALUES_IN_RUN } from '../../../../support/input/json/size.js';
 import { LINE_FEED, MAX_LINE_BYTES } from '../../../../support/input/lines.js';
@@ -216,7 +216,8 @@ type Path = readonly (string | number)[];
 
 /** If the text is unavailable, a value is located only by its JSON pointer. */
 function positionIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
-  return text ? positionAt(text, path, startingAt(start)) : { ...start, pointer: pointerOf(path) };
+  if (text === undefined) return { ...start, pointer: pointerOf(path) };
+  return new JsonPositions(text, startingAt(start)).at(path);
 }
 
 /**
@@ -248,7 +249,7 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
   ];
 }
 
-/** Parses a part's text. The splitter has counted its colons, which saves a pass over it. */
+/** Parses a part's text. The splitter has counted its colons, which saves time. */
 function parseDocument(text: Uint8Array, part: ExportPart): Omit<Located, 'at'> | Invalid {
   const value = parseQuickly(text, MAX_VALUES_IN_RUN, text === part.text ? part.colons : undefined);
   if (value !== undefined) return { kind: 'value', value };
