@@ -4,8 +4,7 @@ import { isSame } from '../../model/notation/same-execution.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { applyMove } from './move.js';
 import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
-import type { Puzzle, PuzzleState, Scene, SceneReply, Solutions } from './scene.js';
-import { SCENES } from './scenes.js';
+import type { Puzzle, PuzzleState, SceneReply } from './scene.js';
 
 /**
  * The rules of the lesson's puzzles, in which the reader builds a chain by changing an execution
@@ -179,53 +178,4 @@ function replied(play: PuzzleState, reply: SceneReply): PuzzleState {
   return typeof reply === 'string'
     ? { ...play, words: reply }
     : { ...play, words: reply.done, isDone: true };
-}
-
-/**
- * The reader's progress in each scene, as in `witness=021-d1&trick=322`. Only actions are stored,
- * and they are replayed and rechecked, so untrusted text cannot produce an invalid proof.
- */
-export class LessonProgress {
-  readonly #actions: URLSearchParams;
-
-  constructor(text = '') {
-    this.#actions = new URLSearchParams(text);
-  }
-
-  toString(): string {
-    return String(this.#actions);
-  }
-
-  actions({ name }: Scene): readonly string[] {
-    return this.#actions.get(name)?.match(/\w+/g) ?? [];
-  }
-
-  /** Records a scene's actions, and resets any puzzle that continues this scene. */
-  keep(scene: Scene, actions: readonly string[]): void {
-    this.#actions.set(scene.name, actions.join('-'));
-    for (const other of SCENES)
-      if ('continues' in other && other.continues === scene) this.#actions.delete(other.name);
-  }
-
-  /** A puzzle (a scene with a `model`) is replayed. Other scenes record the action `done`. */
-  isDone(scene: Scene): boolean {
-    const actions = this.actions(scene);
-    return 'model' in scene
-      ? actions.length > 0 && this.play(scene).isDone
-      : actions.includes('done');
-  }
-
-  game(puzzle: Puzzle): Game {
-    return new Game(puzzle, puzzle.continues ? this.solutions(puzzle.continues) : []);
-  }
-
-  play(puzzle: Puzzle): PuzzleState {
-    return this.game(puzzle).replay(this.actions(puzzle));
-  }
-
-  /** The reader's solution to a puzzle, or else the textbook's, or else the one from the hints. */
-  readonly solutions: Solutions = (puzzle) => {
-    const play = this.play(puzzle);
-    return play.isDone ? play.moves : (puzzle.solution ?? this.game(puzzle).solved().moves);
-  };
 }

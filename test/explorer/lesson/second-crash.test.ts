@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { handleName } from '../../../src/draw/board/board.js';
-import { LessonProgress } from '../../../src/explorer/lesson/game.js';
 import { crashIn } from '../../../src/explorer/lesson/move.js';
+import { LessonProgress } from '../../../src/explorer/lesson/progress.js';
 import { trick } from '../../../src/explorer/lesson/scenes/two-crashes.js';
 import { reachable } from './reachable.js';
 

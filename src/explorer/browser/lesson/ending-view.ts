@@ -1,7 +1,7 @@
 import { handleName } from '../../../draw/board/board.js';
 import { stripPoster } from '../../../draw/board/strip-svg.js';
-import type { LessonProgress } from '../../lesson/game.js';
 import { chainFile } from '../../lesson/own-chain.js';
+import type { LessonProgress } from '../../lesson/progress.js';
 import { TEXTBOOK_LINKS, trick, WHY_SHORTER } from '../../lesson/scenes/two-crashes.js';
 import { BONUS, ENDING, LARGER } from '../../lesson/scenes.js';
 import { ChainWalkthrough } from '../../lesson/walkthrough.js';
@@ -49,7 +49,7 @@ export function endingView(
   const proof = h(
     'section',
     {},
-    h('h2', {}, progress.play(trick).isDone && !isShared ? 'Your proof' : 'The proof'),
+    h('h2', {}, progress.isDone(trick) && !isShared ? 'Your proof' : 'The proof'),
     h('p', {}, summary),
     steps < TEXTBOOK_LINKS ? h('p', {}, WHY_SHORTER) : undefined,
     poster.element,
@@ -80,7 +80,7 @@ export function endingView(
 }
 
 function origin(progress: LessonProgress, isShared: boolean): string {
-  if (progress.play(trick).isDone)
+  if (progress.isDone(trick))
     return isShared ? 'The shared proof, rechecked' : 'The proof from your trick';
   return isShared
     ? 'This URL contains no proof, so here is the textbook proof'

@@ -48,7 +48,7 @@ export class PuzzleView implements SceneView {
 
   /** Makes the next move for the reader, or restarts the puzzle if it is solved. */
   showMe(): void {
-    if (this.#play.isDone) this.#go(this.game.start, []);
+    if (this.#play.isDone) this.stage.restart();
     else this.#act(this.game.hint(this.#play));
   }
 

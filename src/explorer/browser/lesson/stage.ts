@@ -23,6 +23,8 @@ export interface LessonStage {
   say(words: string, isDone: boolean): void;
   /** Saves the strings from which the scene can restore its state, such as the reader's moves. */
   saveProgress(actions: readonly string[]): void;
+  /** Starts a new attempt at the scene. */
+  restart(): void;
   /** Runs `next` after `pause` milliseconds, unless `say` is called or the reader leaves first. */
   later(next: () => void, pause: number): void;
 }
