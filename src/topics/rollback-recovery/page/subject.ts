@@ -10,6 +10,7 @@ import { capitalize } from '../../../support/text/capitalize.js';
 import { grouped, groupedCount } from '../../../support/text/count.js';
 import { uselessCheckpoints } from '../garbage.js';
 import { type Recovery, recover } from '../recovery.js';
+import { inTransitSentences } from '../report/findings.js';
 import { labelRemarks, messageText } from '../report/message-names.js';
 import { labelledRun, MAX_NAME_LENGTH, nameRemarks } from '../report/picture.js';
 import { RECOVERED_TEXT, RUN_TEXT, recoveryStages } from '../report/stages.js';
@@ -24,7 +25,11 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
   const { extent, steps } = recovery;
   const { length: messages } = subject.run.messages;
   if (steps.length > MAX_STEPS || messages > MAX_MESSAGES) return tooLarge(steps.length, messages);
-  const verdict = { tone: TONES[extent], words: capitalize(verdictText(subject, recovery)) };
+  const sentences = [
+    capitalize(verdictText(subject, recovery)),
+    ...inTransitSentences(subject, recovery),
+  ];
+  const verdict = { tone: TONES[extent], words: sentences.join(' ') };
   const isNamed = subject.first || subject.names.every(({ length }) => length <= MAX_NAME_LENGTH);
   const names = isNamed ? subject.names : undefined;
   return runSubject({

@@ -80,10 +80,24 @@ function overflowText(length: number, noun: string): string {
 }
 
 function remarks({ subject, recovery, useless, garbage }: Findings): string {
-  const { lost, replayed, underway } = recovery.inTransit;
   const names = (messages: readonly number[]) => messageList(subject, recovery.pattern, messages);
   const checkpoints = (states: readonly Checkpoint[]) => checkpointList(subject, states);
-  const entries: readonly (readonly [readonly unknown[], string])[] = [
+  const others = applicable([
+    [useless, `Useless checkpoints (in no consistent cut): ${checkpoints(useless)}.`],
+    [
+      garbage.checkpoints,
+      `Checkpoints that can be discarded: ${checkpoints(garbage.checkpoints)}.`,
+    ],
+    [garbage.messages, `Logged messages that can be discarded: ${names(garbage.messages)}.`],
+  ]);
+  return [...inTransitSentences(subject, recovery), ...others].map((it) => `${it}\n`).join('');
+}
+
+/** Says what becomes of the messages that are in transit across the recovery line. */
+export function inTransitSentences(subject: NamedRun, recovery: Recovery): readonly string[] {
+  const { lost, replayed, underway } = recovery.inTransit;
+  const names = (messages: readonly number[]) => messageList(subject, recovery.pattern, messages);
+  return applicable([
     [
       lost,
       `Lost in transit: ${names(lost)} (sent before the recovery line, received after it, and ` +
@@ -91,14 +105,14 @@ function remarks({ subject, recovery, useless, garbage }: Findings): string {
     ],
     [replayed, `Replayed from the log: ${names(replayed)}.`],
     [underway, `Still in transit: ${names(underway)}.`],
-    [useless, `Useless checkpoints (in no consistent cut): ${checkpoints(useless)}.`],
-    [
-      garbage.checkpoints,
-      `Checkpoints that can be discarded: ${checkpoints(garbage.checkpoints)}.`,
-    ],
-    [garbage.messages, `Logged messages that can be discarded: ${names(garbage.messages)}.`],
-  ];
-  return entries.flatMap(([found, words]) => (found.length > 0 ? [`${words}\n`] : [])).join('');
+  ]);
+}
+
+/** Keeps the sentences that have something to list. */
+function applicable(
+  entries: readonly (readonly [listed: readonly unknown[], sentence: string])[],
+): readonly string[] {
+  return entries.flatMap(([listed, sentence]) => (listed.length > 0 ? [sentence] : []));
 }
 
 /**
