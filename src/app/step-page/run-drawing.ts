@@ -2,15 +2,19 @@ import type { Diagram } from '../../draw/model/diagram.js';
 import { h, set } from '../../explorer/browser/dom.js';
 import { Drawing } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
-import { isRollback, stepDiagram, sweepingLine } from './step-diagram.js';
+import { isRollback, latestSpot, stepDiagram, sweepingLine } from './step-diagram.js';
 
 /** With more messages than this, a frame takes too long to draw. */
 const MAX_MOVING = 300;
 
-/** The diagram of a run. When a step rolls back events, the cut sweeps over them. */
+/**
+ * The diagram of a run. When a step rolls back events, the cut sweeps over them. A log's diagram
+ * scrolls to the current step in a frame of its own, so that the slot table stays in view.
+ */
 export class RunDrawing {
   readonly #drawing: Drawing;
   readonly element: HTMLElement;
+  readonly #isLog: boolean;
   readonly #motion = new Motion();
   #step: number | undefined;
 
@@ -20,10 +24,14 @@ export class RunDrawing {
     this.#drawing = new Drawing(
       isLog ? { kept: 'has happened', undone: 'still to come' } : { kept: 'not rolled back' },
     );
-    this.element = this.#drawing.element;
+    this.#isLog = isLog;
+    const frame = isLog ? { class: 'log-diagram', tabindex: 0, 'aria-label': 'Diagram' } : {};
+    this.element = h('figure', frame, this.#drawing.element);
   }
 
-  show(step: number, width: number): void {
+  show(step: number, room: number): void {
+    // The frame's scroll bar takes some of the room.
+    const width = Math.min(room, this.element.clientWidth);
     const { steps, run } = this.subject;
     const [before, { kept, words }] = [steps[step - 1], steps[step]!];
     const diagram = stepDiagram(this.subject, step);
@@ -39,6 +47,21 @@ export class RunDrawing {
         draw(share < 1 ? { ...start, cut: sweepingLine(start, diagram, share) } : diagram),
       );
     } else draw(diagram);
+    if (this.#isLog) this.#scrollTo(step);
+  }
+
+  /** Centres the step's event in the frame, unless it is already near the middle. */
+  #scrollTo(step: number): void {
+    const spot = latestSpot(this.subject, step);
+    const y = spot && this.#drawing.clientYOf(spot);
+    if (y === undefined) {
+      this.element.scrollTop = 0;
+      return;
+    }
+
+    const { top, height } = this.element.getBoundingClientRect();
+    const offset = y - (top + height / 2);
+    if (Math.abs(offset) > height / 4) this.element.scrollTop += offset;
   }
 }
 

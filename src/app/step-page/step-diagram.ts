@@ -1,5 +1,5 @@
 import type { Diagram } from '../../draw/model/diagram.js';
-import type { Spot } from '../../draw/model/grid.js';
+import { grid, type Spot } from '../../draw/model/grid.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
 import type { Prefix } from '../../model/events/causal.js';
 import type { Event, Run } from '../../model/events/run.js';
@@ -29,6 +29,20 @@ export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
     current.has(arrow.message) ? arrow : { ...arrow, label: undefined },
   );
   return { ...drawn, arrows };
+}
+
+/** Where a log's diagram shows the latest event up to this step. Undefined before the first. */
+export function latestSpot(subject: AnnotatedRun, step: number): Spot | undefined {
+  const { run, lengthsOf } = partAround(subject, step);
+  const { spotOf } = grid(run);
+  // A step may have no event of its own, as when a message is lost.
+  for (let current = step; current > 0; current--) {
+    const before = lengthsOf(subject.steps[current - 1]!.kept);
+    const kept = lengthsOf(subject.steps[current]!.kept);
+    const row = kept.findIndex((count, process) => count > before[process]!);
+    if (row >= 0) return spotOf(row, kept[row]! - 1);
+  }
+  return undefined;
 }
 
 /** The part of a long log that contains a step, or else the whole run. */

@@ -35,7 +35,7 @@ export function runView(subject: AnnotatedRun): StepView {
     elements: [
       dominoes.element,
       slots?.element,
-      hasDiagram ? h('figure', {}, drawing.element) : undefined,
+      hasDiagram ? drawing.element : undefined,
       remarks.map((remark) => h('p', { class: 'notes' }, explained(remark))),
     ],
     show: (step) => dominoes.show(step),

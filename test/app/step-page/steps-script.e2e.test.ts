@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { sharedChromium } from '../../explorer/browser/chromium.js';
+import { sameview } from '../cli/sameview.js';
 
 const chromium = sharedChromium();
 
@@ -66,6 +67,33 @@ describe('the page of a run', () => {
     expect(await visit.count('.slots td.executed')).toBe(3 * 7);
     expect(await visit.count('.slots td.new')).toBe(5);
     expect(await visit.violations()).toEqual([]);
+  });
+
+  test.for([1280, 360])('scrolls a story’s diagram to the step at width %d', async (width) => {
+    const story = 'scenarios/replication/replicate-slides/slides.json';
+    const visit = await chromium.explore(story, { viewport: { width, height: 800 } });
+    const frame = visit.page.locator('.log-diagram');
+    const isInFrame = async (words: string): Promise<boolean> => {
+      const label = await frame.locator('text', { hasText: words }).last().boundingBox();
+      const { y, height } = (await frame.boundingBox())!;
+      return label!.y > y && label!.y < y + height;
+    };
+    const seen = async () => [await isInFrame('prepare'), await isInFrame('for slot 12')];
+
+    await visit.press('End');
+    expect(await seen()).toEqual([false, true]);
+    expect((await visit.page.locator('h2.link-title').boundingBox())!.y).toBeGreaterThan(0);
+    await visit.press('Home', 'ArrowRight');
+    expect(await seen()).toEqual([true, false]);
+  });
+
+  test('names the messages that are lost in transit, as recover does', async () => {
+    const stdin = 'web: order! [] x\ndb: [] order? x\n';
+    const [lost] = /^Lost in transit: order.*/m.exec(
+      (await sameview('recover -', { stdin })).stdout,
+    )!;
+    const visit = await chromium.explore('-', { stdin });
+    expect(await visit.text('.verdict')).toContain(lost);
   });
 });
 

@@ -27,6 +27,7 @@ import { type ColumnRange, panels, slice, withLetters } from './panels.js';
 interface Panel extends Block {
   /** Whether it has arrows that start in an earlier panel. */
   readonly continuesArrows: boolean;
+  readonly geometry: Geometry;
 }
 
 /**
@@ -43,11 +44,11 @@ export function layOutDiagram(
     const body = layOutPanel(geometry, cache);
     const continuesArrows = geometry.diagram.arrows.some(({ cut }) => cut === 'from');
     if (index === 0 || !diagram.marksContinuation) {
-      return { ...body, continuesArrows };
+      return { ...body, continuesArrows, geometry };
     }
 
     const heading = continuationHeading(geometry, continuesArrows);
-    return { ...stack([heading, body], 0, 'left'), continuesArrows };
+    return { ...stack([heading, body], 0, 'left'), continuesArrows, geometry };
   });
 }
 

@@ -1,3 +1,4 @@
+import type { Geometry } from '../../../draw/layout/diagram/geometry.js';
 import { METRICS } from '../../../draw/layout/diagram/metrics.js';
 import { layOutDiagram } from '../../../draw/layout/diagram/standalone-diagram.js';
 import type { Block } from '../../../draw/layout/figure.js';
@@ -8,6 +9,7 @@ import {
   legendOf,
 } from '../../../draw/layout/legend.js';
 import type { Diagram } from '../../../draw/model/diagram.js';
+import type { Spot } from '../../../draw/model/grid.js';
 import { elements } from '../../../draw/render/svg.js';
 import { type DomAttributes, fill, h, path, svgElement } from '../dom.js';
 
@@ -23,6 +25,7 @@ export class Drawing {
   readonly #legend = legendList();
   readonly element = h('div', {}, this.#panels, this.#legend);
   #redraw: (() => void) | undefined;
+  #geometries: readonly Geometry[] = [];
 
   /**
    * A diagram that would have to shrink below `MIN_SCALE` is split into several panels.
@@ -38,12 +41,26 @@ export class Drawing {
     const width = room ?? this.element.clientWidth;
     if (width === 0) return;
     const panels = layOutDiagram(diagram, METRICS.full, width / MIN_SCALE);
+    this.#geometries = panels.map((it) => it.geometry);
     const fitScale = width / Math.max(...panels.map((it) => it.width));
     const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
     fill(this.#panels, panelElements(panels, description, scale));
     // A finished recovery is no longer in progress, and its cut is the recovery line.
     const labels = diagram.rollbacks ? {} : { ...LEGEND_LABELS, ...this.labels };
     fill(this.#legend, legendOf([diagram], labels).map(legendItem));
+  }
+
+  /** How far below the window's top a spot of the diagram is, in whichever panel has it. */
+  clientYOf({ row, column }: Pick<Spot, 'row' | 'column'>): number | undefined {
+    let columns = 0;
+    for (const [index, geometry] of this.#geometries.entries()) {
+      columns += geometry.diagram.columns.length;
+      if (column < columns) {
+        const { top, width } = this.#panels.children[index]!.getBoundingClientRect();
+        return top + (geometry.y(row) * width) / geometry.width;
+      }
+    }
+    return undefined;
   }
 }
 
