@@ -13,27 +13,57 @@ const CONTEXT_COLUMNS = 40;
 /** A JSON string or a word. The caret underlines the token that starts at its column. */
 const TOKEN = /^(?:"(?:[^"\\]|\\.)*"|[^\s,:;(){}[\]]+|.)/su;
 
+/** A source line that is split at the token to mark. It is shortened, and safe to print. */
+export interface SourceExcerpt {
+  readonly line: number;
+  /** The line before it, if that helps. */
+  readonly previous: string | undefined;
+  readonly before: string;
+  /** Empty at the end of the line. */
+  readonly token: string;
+  readonly after: string;
+}
+
 /**
- * Quotes the line at `at`, and the line before it, with a caret under the column. Returns
- * undefined if `lineAt` does not have the line, or if both lines are blank. The result has no final
- * line break.
+ * Quotes the line at `at`, and the line before it. Returns undefined if `lineAt` does not have the
+ * line, or if both lines are blank.
  */
+export function excerptAt(
+  at: Position,
+  lineAt: (line: number) => string | undefined,
+): SourceExcerpt | undefined {
+  const [previous = '', line] = [lineAt(at.line - 1), lineAt(at.line)];
+  if (line === undefined || (previous + line).trim() === '') return undefined;
+
+  const [head, tail] = windowOf(line, at.column - 1);
+  const token = TOKEN.exec(tail)?.[0] ?? '';
+  const hasContext = previous.trim() !== '' && line.startsWith(head);
+  return {
+    line: at.line,
+    previous: hasContext ? expandTabs(clipped(previous, WIDTH)) : undefined,
+    before: expandTabs(head),
+    token: expandTabs(token),
+    after: expandTabs(tail.slice(token.length)),
+  };
+}
+
+/** Prints `excerptAt` with carets under the token. The result has no final line break. */
 export function renderExcerpt(
   at: Position,
   lineAt: (line: number) => string | undefined,
   style: Style,
 ): string | undefined {
-  const [previous = '', line] = [lineAt(at.line - 1), lineAt(at.line)];
-  if (line === undefined || (previous + line).trim() === '') return undefined;
-  const [head, tail] = windowOf(line, at.column - 1);
-  const carets = '^'.repeat(Math.max(1, widthOf(TOKEN.exec(tail)?.[0] ?? '')));
+  const excerpt = excerptAt(at, lineAt);
+  if (excerpt === undefined) return undefined;
+
+  const { previous, before, token, after } = excerpt;
+  const carets = '^'.repeat(Math.max(1, stringWidth(token)));
   const row = (label: number | '', text: string): string =>
     `  ${style.faint(`${String(label).padStart(String(at.line).length)} │`)} ${text}`.trimEnd();
-  const hasContext = previous.trim() !== '' && line.startsWith(head);
   return [
-    ...(hasContext ? [row(at.line - 1, expandTabs(clipped(previous, WIDTH)))] : []),
-    row(at.line, expandTabs(head + tail)),
-    row('', ' '.repeat(widthOf(head)) + style.bad(carets)),
+    ...(previous === undefined ? [] : [row(at.line - 1, previous)]),
+    row(at.line, before + token + after),
+    row('', ' '.repeat(stringWidth(before)) + style.bad(carets)),
   ].join('\n');
 }
 

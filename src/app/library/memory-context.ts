@@ -41,6 +41,7 @@ export function memoryContext(
       return reading;
     },
     addSource: ignore,
+    excerpt: async () => undefined,
     note: ignore,
     notes: () => readings.flatMap(([source, { notes }]) => notes.map((it) => ({ source, ...it }))),
   };

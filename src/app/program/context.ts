@@ -5,6 +5,8 @@ import { performOnStream } from '../../commands/framework/host/perform.js';
 import { STDIN } from '../../commands/framework/input/input.js';
 import { Sources } from '../../commands/framework/input/sources.js';
 import { type Printer, writeNote } from '../../commands/framework/output/write-answer.js';
+import { excerptAt } from '../../report/excerpt.js';
+import { PLAIN } from '../../report/style.js';
 import { Reading } from '../../support/input/reading.js';
 
 /** A command's context, plus the parts that only the program around the command uses. */
@@ -44,6 +46,10 @@ export function contextOf(host: CommandHost, argv: readonly string[] = []): Prog
       return reading;
     },
     addSource: (source, text) => sources.add(source, text),
+    excerpt: (source, at) =>
+      sources.renderWithSources(PLAIN, ({ sourceLine }) =>
+        excerptAt(at, (line) => sourceLine?.(source, line)),
+      ),
     note: (words) =>
       writeNote(printer, typeof words === 'string' ? words : ({ style }) => words(style)),
   };

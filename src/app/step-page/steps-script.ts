@@ -1,5 +1,6 @@
 import { each, fill, h, label, set } from '../../explorer/browser/dom.js';
 import { AddressBar, type HistoryMode } from '../../explorer/browser/frame/address-bar.js';
+import { diagnosis } from '../../explorer/browser/frame/diagnosis.js';
 import { header, mainPane, openPage } from '../../explorer/browser/frame/page-frame.js';
 import { listenTo } from '../../explorer/browser/keys.js';
 import { explained } from '../../explorer/browser/views/glossary-panel.js';
@@ -30,7 +31,10 @@ const subject = openPage([LOWER_BOUND_TERMS, RECOVERY_TERMS, REPLICATION_TERMS])
 if ('steps' in subject)
   showSteps(subject, subject.kind === 'run' ? runView(subject) : ringView(subject));
 
-function showSteps({ title, file, verdict, steps }: SteppedSubject, view: StepView): void {
+function showSteps(
+  { title, file, verdict, diagnostic, excerpt, steps }: SteppedSubject,
+  view: StepView,
+): void {
   const addressBar = new AddressBar();
   const range = { first: 0n, last: BigInt(steps.length - 1) };
   const bar = new PositionBar({ ...range, noun: 'step', milestones: [] }, go);
@@ -39,7 +43,9 @@ function showSteps({ title, file, verdict, steps }: SteppedSubject, view: StepVi
   const outline = h('nav', { class: 'outline', 'aria-label': 'Steps' }, h('h2', {}, 'Steps'), list);
   const heading = h('h2', { class: 'link-title', 'aria-live': 'polite' });
   const main = mainPane(heading, view.elements);
-  const words = h('p', {}, explained(verdict.words));
+  const words = diagnostic
+    ? diagnosis('Rejected', diagnostic, excerpt)
+    : h('p', {}, explained(verdict.words));
   let current = 0;
   document.body.append(
     header({

@@ -24,5 +24,5 @@ export async function ringSubject(
   const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
   const steps = titles.map((words) => ({ words }));
   const name = file ? basename(file.name) : 'lying';
-  return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
+  return { kind: 'ring', file: name, title: ring.title, verdict, diagnostic: fault, ring, steps };
 }

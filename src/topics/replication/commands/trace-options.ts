@@ -25,3 +25,8 @@ export async function headerIn(
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, name);
   return result.header;
 }
+
+/** Whether a log is complete, unlike a pipe that a running server still writes to. */
+export async function isRegularFile({ files }: Context, path: string): Promise<boolean> {
+  return path !== '-' && (await files.status(path)).kind === 'file';
+}

@@ -30,7 +30,7 @@ import { type TraceVerdict, verifyTrace } from '../trace/check.js';
 import { type RecordedTrace, recordTrace } from '../trace/recorded-trace.js';
 import { messageFigure, messagesOption } from './figure.js';
 import { slotsAnswer } from './slots.js';
-import { headerIn, headerOption } from './trace-options.js';
+import { headerIn, headerOption, isRegularFile } from './trace-options.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   [
@@ -124,7 +124,7 @@ async function checkTraceFiles(
     fileNames: logs.names,
     excerptAdvice: 'add --excerpt',
     missingHeaderAdvice: MISSING_HEADER_ADVICE,
-    mayReadAhead: path !== '-' && (await context.files.status(path)).kind === 'file',
+    mayReadAhead: await isRegularFile(context, path),
   };
   // With a header or parser, the log may be in any format.
   const isOwn = (header ?? parser) !== undefined && !file.input.format?.isDeclared;

@@ -30,6 +30,7 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
     file,
     title,
     verdict: verdictOf(trace.verdict),
+    diagnostic: trace.verdict.kind === 'rejected' ? trace.verdict.diagnostic : undefined,
     run,
     steps: logSteps(steps, lengths),
     slotWords: words,
@@ -45,7 +46,7 @@ const GUESSED =
 function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
   return verdict.kind === 'accepted'
     ? { tone: 'good', words: capitalize(traceConclusion(verdict)[0]!) }
-    : { tone: 'bad', words: `Line ${verdict.diagnostic.at?.line}: ${verdict.diagnostic.message}` };
+    : { tone: 'bad', words: `Rejected: ${verdict.diagnostic.message}.` };
 }
 
 /**

@@ -12,16 +12,16 @@ import { assertNoOutputAmong } from '../../../../commands/framework/input/joined
 import { failedAnswer } from '../../../../commands/framework/output/failed-answer.js';
 import type { AlgorithmModelOptions, OrByzantine } from '../../../../commands/model/model-of.js';
 import { findProof, proofIn } from '../../../../commands/proof/find-proof.js';
+import type { PageSubject } from '../../../../explorer/subject/subject.js';
 import { isAdversary } from '../../../../model/failures/adversary.js';
 import type { Answer } from '../../../../report/answer.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import { commandOf } from '../../../../topics/algorithms/isolation/load/modules.js';
 import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
 import type { SubjectOptions } from './options.js';
+import { type RunFormat, runFormatOf } from './run-format.js';
 
 /* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
-
-const RUN_FORMATS: readonly unknown[] = ['run', 'spans', 'replication', 'replication-trace'];
 
 /**
  * The page that a command line asks for.
@@ -39,16 +39,15 @@ export async function choosePage(
   if (given.algorithm === undefined) context.assertApplicable('proofPage');
   else if (path === undefined) return pageOfAlgorithm(context, given.algorithm, given);
   const options = proofOptions(given);
-  const logs: InputFile[] = [];
-  for (const it of paths) {
-    const log = await logAt(context, it, options);
-    if (log) logs.push(log);
+  const logs = await logsAt(context, paths, options);
+  if (logs.length > 0) {
+    const format = options.header === undefined ? 'run' : 'replication-trace';
+    return pageOfRun(context, logs, format, options);
   }
-  if (logs.length > 0) return pageOfRun(context, logs, options);
   const asked = await findProof(context, 'explore', path, options);
   const { file } = asked;
-  if (file && RUN_FORMATS.includes(file.input.format?.name))
-    return pageOfRun(context, [file], options);
+  const format = file && (await runFormatOf(file));
+  if (format) return pageOfRun(context, [file], format, options);
   if (file && options.crash !== undefined) throw usageError('--crash requires a run file');
   const isLesson = isBare && file === undefined;
   const found = isLesson ? proofIn(undefined, 'explore', { ...options, ...LESSON }) : asked;
@@ -75,7 +74,7 @@ async function pageOfProof(
       ...(await exploreInTerminal(context, subject, { step: options.step, file })),
     };
   }
-  return answerWith(context, page, file !== undefined);
+  return answerWith(context, page, file);
 }
 
 /** Ends the error of a proof that the terminal cannot show with its verdict. */
@@ -84,10 +83,21 @@ function withVerdictLine(failure: Answer, verdict: string | undefined): Answer {
   return { ...failure, stderr: (screen) => `${failure.stderr?.(screen)}${line}` };
 }
 
-async function answerWith(context: Context, page: ProofPage, isOfFile: boolean): Promise<Answer> {
-  const { subject, source } = page;
+async function answerWith(context: Context, page: ProofPage, file?: InputFile): Promise<Answer> {
+  const { source, error } = page;
+  const subject = await withExcerpt(context, page.subject, error?.source ?? file?.name);
   const html = await buildPage(context, subject, await context.pageAssets(), { source });
-  return { ...outcomeOf(page, isOfFile), page: html };
+  return { ...outcomeOf(page, file !== undefined), page: html };
+}
+
+/** Adds the line of `source` that the subject's diagnostic points at. */
+async function withExcerpt(
+  context: Context,
+  subject: PageSubject,
+  source: string | undefined,
+): Promise<PageSubject> {
+  if (!('diagnostic' in subject) || !subject.diagnostic?.at || source === undefined) return subject;
+  return { ...subject, excerpt: await context.excerpt(source, subject.diagnostic.at) };
 }
 
 function outcomeOf({ subject, error }: ProofPage, isOfFile: boolean): Answer {
@@ -114,19 +124,23 @@ async function assertLogsOfHosts(
     );
 }
 
-/** Opens the file if an option says that it is a log. @throws CommandError for an algorithm */
-async function logAt(
+/** Opens the files if an option says that they are logs. @throws CommandError for an algorithm */
+async function logsAt(
   context: Context,
-  path: string,
+  paths: readonly string[],
   options: OrByzantine<SubjectOptions>,
-): Promise<InputFile | undefined> {
-  if (/\.(py|[cm]?[jt]s)$/.test(path))
-    throw usageError(
-      'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
-      'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
-    );
-  if (options.header !== undefined) return openFile(context, path);
-  return logOptions(options) ? openFor(context, path, 'explore --log') : undefined;
+): Promise<readonly InputFile[]> {
+  const logs: InputFile[] = [];
+  for (const path of paths) {
+    if (/\.(py|[cm]?[jt]s)$/.test(path))
+      throw usageError(
+        'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
+        'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
+      );
+    if (options.header !== undefined) logs.push(await openFile(context, path));
+    else if (logOptions(options)) logs.push(await openFor(context, path, 'explore --log'));
+  }
+  return logs;
 }
 
 const LESSON = { processes: 4, faulty: 2, opensOn: 'lesson' } as const;
@@ -152,15 +166,16 @@ async function pageOfAlgorithm(
 async function pageOfRun(
   context: Context,
   files: readonly InputFile[],
+  format: RunFormat,
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
   context.assertApplicable('otherPage');
   const { runSubject } = await import('./run-subject.js');
-  const page = await runSubject(context, files, options).then(
+  const page = await runSubject(context, files, format, options).then(
     (subject) => ({ subject }),
     (failure: unknown) => errorPageFor(failure, options),
   );
-  return answerWith(context, page, true);
+  return answerWith(context, page, files[0]);
 }
 
 type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;

@@ -6,7 +6,7 @@ import type { OrByzantine } from '../../../../commands/model/model-of.js';
 import { assertTextbookAnswers } from '../../../../commands/model/question.js';
 import type { PageSubject, SubjectResult } from '../../../../explorer/subject/subject.js';
 import { playStoryFile } from '../../../../topics/replication/commands/story.js';
-import { headerIn } from '../../../../topics/replication/commands/trace-options.js';
+import { headerIn, isRegularFile } from '../../../../topics/replication/commands/trace-options.js';
 import { replicationSubject, traceSubject } from '../../../../topics/replication/page/subject.js';
 import { recordTrace } from '../../../../topics/replication/trace/recorded-trace.js';
 import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
@@ -14,10 +14,11 @@ import { crashedRun } from '../../../../topics/rollback-recovery/commands/names.
 import { readNamedRun } from '../../../../topics/rollback-recovery/commands/run-file.js';
 import { recoverySubject } from '../../../../topics/rollback-recovery/page/subject.js';
 import type { SubjectOptions } from './options.js';
+import type { RunFormat } from './run-format.js';
 
 /**
  * Reads a file that holds no proof as the subject of a page:
- * - a `run`, tracing `spans` or a vector-clock log is shown as a rollback recovery;
+ * - a `run`, which may be tracing spans or a vector-clock log, is shown as a rollback recovery;
  * - a `replication-trace` (recorded) or a `replication` story (scripted) is shown as Multi-Paxos.
  *
  * Only vector-clock logs can be several files, one for each host.
@@ -26,12 +27,13 @@ import type { SubjectOptions } from './options.js';
 export async function runSubject(
   context: Context,
   files: readonly InputFile[],
+  format: RunFormat,
   options: OrByzantine<SubjectOptions>,
 ): Promise<PageSubject> {
   context.assertApplicable('file');
   assertTextbookAnswers(options.question, 'this file');
   context.assertApplicable('runFile');
-  const result = await subjectOf(context, files, options);
+  const result = await subjectOf(context, files, format, options);
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, files[0]!.name);
   return result.subject;
 }
@@ -39,6 +41,7 @@ export async function runSubject(
 async function subjectOf(
   context: Context,
   files: readonly InputFile[],
+  format: RunFormat,
   options: OrByzantine<SubjectOptions>,
 ): Promise<SubjectResult> {
   const file = files[0]!;
@@ -49,8 +52,7 @@ async function subjectOf(
   const header = await headerIn(context, options.header);
   if (header && logOptions(options))
     throw usageError('--header cannot be used with a vector-clock log');
-  const format = header ? 'replication-trace' : file.input.format?.name;
-  if (logOptions(options) || format === 'run' || format === 'spans') {
+  if (format === 'run') {
     const run = await readNamedRun(context, files, options);
     return recoverySubject(
       options.crash === undefined ? run : crashedRun(run, options.crash),
@@ -59,6 +61,10 @@ async function subjectOf(
   }
   if (options.crash !== undefined) throw usageError('--crash requires a run file');
   if (format === 'replication') return replicationSubject(await playStoryFile(file), name);
-  const trace = await recordTrace(file.input, { header });
+  const trace = await recordTrace(file.input, {
+    header,
+    missingHeaderAdvice: 'use --header if it is in another file',
+    mayReadAhead: await isRegularFile(context, file.path),
+  });
   return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
 }
