@@ -1,6 +1,7 @@
 import { type Board, earlyDecisionRound } from './board.js';
 import { EARLY_DECISION_SIZE } from './board-labels.js';
 import { BoardLayout } from './board-layout.js';
+import { stretchOf } from './value-room.js';
 
 /** A board's units per em, and the room outside the rounds in em. */
 const [EM, MARGIN] = [16, 10];
@@ -19,8 +20,9 @@ export function minimumSize(board: Board): { readonly width: number; readonly he
   const isEarly = comparison.processes.some((p) => earlyDecisionRound(board, p) !== undefined);
   const arrows = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
   const round = arrows + (isEarly ? EARLY_DECISION_SIZE / EM : 0);
+  const margin = MARGIN + (2 * stretchOf(board)) / EM;
   const widths = Array.from({ length: MAX_WIDENINGS + 1 }, (_, i) =>
-    Math.ceil(MARGIN + model.rounds * round * WIDENING ** i),
+    Math.ceil(margin + model.rounds * round * WIDENING ** i),
   );
   const fits = (width: number) => !new BoardLayout(model, EM * width, EM * height, board).isCrowded;
   return { width: widths.find(fits) ?? widths.at(-1)!, height };

@@ -1,6 +1,6 @@
 import type { MessageSlot } from '../../model/failures/delivery.js';
 import type { Comparison } from '../../similarity/link/comparison.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../support/text/names.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 import type { Spot } from '../model/grid.js';
 
@@ -169,7 +169,8 @@ export function boardText(board: Board): string {
       ? [early, `crashes in round ${crash.round}`]
       : [early || decides, lineEnd(board, p).words];
     const name = processName(names, p);
-    return `${name} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
+    const input = valueName(names, second.execution.inputs[p]!);
+    return `${name} has input ${input}, ${end.filter(Boolean).join(', ')}.`;
   });
   const messages = boardMessages(board);
   const lost = messages

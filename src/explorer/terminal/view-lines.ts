@@ -24,7 +24,7 @@ export function viewLines(
     const learned = row.learned();
     const sides = SIDES.map((side) => [
       sendersPhrase(row, side, first),
-      ...[learned.both, learned[side]].flatMap((it) => learnedPhrases(it, first)),
+      ...[learned.both, learned[side]].flatMap((it) => learnedPhrases(it, { first })),
     ]);
     return { round: row.from, sides };
   });

@@ -5,7 +5,7 @@ import type { ComparedExecution, Comparison } from '../../similarity/link/compar
 import { groupBy } from '../../support/collections/groups.js';
 import { plural } from '../../support/text/count.js';
 import { processNames } from '../../support/text/list.js';
-import { type Names, processName } from '../../support/text/names.js';
+import { DEFAULT_NAMES, type Names, processName, valueName } from '../../support/text/names.js';
 import type { RefutedAlgorithm } from '../subject/subject.js';
 
 /** What the processes decide in an execution, and which decisions break a rule. */
@@ -33,15 +33,17 @@ export function algorithmDecisions(
   { inputs, crashes }: Execution,
   index: bigint,
   witness: number | undefined,
+  names: Names = DEFAULT_NAMES,
 ): ShownDecisions {
   const faulty = new Set(crashes.map(({ process }) => process));
   const exact = tipping && decisionsAt(tipping, index);
   if (exact !== undefined) {
-    const decisions = exact.map((it) => (it === null ? '–' : String(it.value)));
+    const decisions = exact.map((it) => (it === null ? '–' : valueName(names, it.value)));
     return { decisions, wrong: wrongDecisions(decisions, faulty, witness) };
   }
   const decides = samples.find((sample) => sample.index === String(index))?.decides ?? 'broken';
-  return { decisions: inputs.map(() => (decides === 'broken' ? '?' : decides)) };
+  const decision = decides === 'broken' ? '?' : valueName(names, Number(decides));
+  return { decisions: inputs.map(() => decision) };
 }
 
 function decisionsAt(
@@ -93,7 +95,7 @@ export function brokenConclusion(
   ];
   const same = `${processName(names, witness)} is correct in both and has the same view`;
   if (decided === undefined) return `${same}, but it never decides, which violates termination.`;
-  return [`${same}, so it decides ${decided} in both.`, ...violations].join(' ');
+  return [`${same}, so it decides ${valueName(names, decided)} in both.`, ...violations].join(' ');
 }
 
 /** Describes the processes that are correct in an execution but do not agree with the witness. */
@@ -112,7 +114,7 @@ function describeViolations(
     const [outcome, property] =
       value === undefined
         ? [`${plural(one, 'does', 'do')} not decide`, 'termination']
-        : [`${plural(one, 'decides', 'decide')} ${value}`, 'agreement'];
+        : [`${plural(one, 'decides', 'decide')} ${valueName(names, value)}`, 'agreement'];
     const who = processNames(processes, names);
     return `But ${who} ${outcome} in ${name}, which violates ${property}.`;
   });

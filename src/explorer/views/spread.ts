@@ -6,7 +6,7 @@ import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { whyWitnessIn } from '../../similarity/link/deadline-witness.js';
-import { comparisonText } from '../../similarity/link/explain-difference.js';
+import { differenceText } from '../../similarity/link/explain-difference.js';
 import { marksOf } from '../../similarity/link/link-marks.js';
 import { silenceAfter } from '../../similarity/link/link-reason.js';
 import { plural } from '../../support/text/count.js';
@@ -88,7 +88,7 @@ function reasons(
   for (const process of processes) {
     const compared = comparisons[process]!;
     const cause = compared.difference?.cause;
-    const why = comparisonText({ ...compared, faulty: undefined }, names.first);
+    const why = differenceText(compared.difference, names);
     if (cause?.kind !== 'told') sentences.push(`${processName(names, process)} ${why}.`);
     else bySender.set(cause.sender, [...(bySender.get(cause.sender) ?? []), process]);
   }

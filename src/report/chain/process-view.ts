@@ -4,6 +4,7 @@ import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { isFault } from '../../model/failures/omissions.js';
 import type { MissedMessages, RoundOfView, View } from '../../model/view.js';
 import { itemAt } from '../../support/collections/item-at.js';
+import { type Names, valueName } from '../../support/text/names.js';
 import {
   abbreviatedNames,
   processSpanName,
@@ -67,11 +68,11 @@ function roundLines(rounds: readonly RoundView[], model: Model, first: number): 
   const rows = rounds.map(({ round, hears, misses, knows }, i) => ({
     round,
     cells: [
-      `hears ${processList(hears, first)}`,
-      misses.length === 0 ? '' : `misses ${processList(misses, first)}`,
-      `knows ${inputList(knows, first)}`,
+      `hears ${processList(hears, { first })}`,
+      misses.length === 0 ? '' : `misses ${processList(misses, { first })}`,
+      `knows ${inputList(knows, { first })}`,
     ],
-    learned: itemAt(news, i).map((missed) => missText(missed, first)),
+    learned: itemAt(news, i).map((missed) => missText(missed, { first })),
   }));
   const spans = spansOf(
     rows,
@@ -106,31 +107,33 @@ function newMisses(rounds: readonly RoundView[], model: Model): (readonly Missed
   });
 }
 
-export function missText({ round, processes, missed }: MissedMessages, first: number): string {
-  const who = processList(processes, first);
-  return `learns that ${who} missed ${processList(missed, first)} in round ${round}`;
+export function missText({ round, processes, missed }: MissedMessages, names: Names): string {
+  const who = processList(processes, names);
+  return `learns that ${who} missed ${processList(missed, names)} in round ${round}`;
 }
 
 function crashText({ round, reaches }: Pick<Crash, 'round' | 'reaches'>, first: number): string {
-  return `crashes in round ${round} after reaching ${processList(reaches, first)}`;
+  return `crashes in round ${round} after reaching ${processList(reaches, { first })}`;
 }
 
 function omissionText({ round, kind, peers }: Omission, first: number): string {
-  const others = processList(peers, first);
+  const others = processList(peers, { first });
   if (!isFault(kind)) return `loses its round-${round} message to ${others}`;
   return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${others} in round ${round}`;
 }
 
-export function processList(processes: readonly number[], first: number): string {
-  return processes.length === 0 ? 'no process' : abbreviatedNames(processes, { first }).join(' ');
+export function processList(processes: readonly number[], names: Names): string {
+  return processes.length === 0 ? 'no process' : abbreviatedNames(processes, names).join(' ');
 }
 
 /** Lists processes with their inputs: `p0=1 p1..p999=0`. */
-export function inputList(inputs: RoundOfView['inputs'], first: number): string {
+export function inputList(inputs: RoundOfView['inputs'], names: Names): string {
   const spans = spansOf(
     inputs,
     ({ process }) => process,
     ({ input }) => String(input),
   );
-  return spans.map((span) => `${processSpanName(span, { first })}=${span.item.input}`).join(' ');
+  return spans
+    .map((span) => `${processSpanName(span, names)}=${valueName(names, span.item.input)}`)
+    .join(' ');
 }

@@ -53,7 +53,7 @@ export function viewTable(
 /** What the process learns in a round in only one of the executions. */
 function newsRows(row: ViewRow, first: number): readonly Cell[][] {
   const learned = row.learned();
-  const own = SIDES.map((side) => learnedPhrases(learned[side], first));
+  const own = SIDES.map((side) => learnedPhrases(learned[side], { first }));
   const length = Math.min(MAX_NEWS + 1, Math.max(...own.map((it) => it.length)));
   return Array.from({ length }, (_, i) => [
     '',

@@ -1,5 +1,6 @@
 import type { ProcessComparison, Side } from '../../kernel/chain/process-comparison.js';
 import type { LearnedFacts, ViewRow } from '../../similarity/link/view-rows.js';
+import type { Names } from '../../support/text/names.js';
 import { inputList, missText, processList } from './process-view.js';
 
 /* The words in a table of two views. `first` is the number of the first process. */
@@ -11,13 +12,13 @@ export function sendersPhrase({ heard, dead }: ViewRow, side: Side, first: numbe
   const senders = heard.filter((it) => it.side === 'both' || it.side === side);
   return `hears ${processList(
     senders.map((it) => it.process),
-    first,
+    { first },
   )}`;
 }
 
-export function learnedPhrases({ inputs, learns }: LearnedFacts, first: number): readonly string[] {
-  const values = inputList(inputs, first);
-  return [...(values ? [`learns ${values}`] : []), ...learns.map((it) => missText(it, first))];
+export function learnedPhrases({ inputs, learns }: LearnedFacts, names: Names): readonly string[] {
+  const values = inputList(inputs, names);
+  return [...(values ? [`learns ${values}`] : []), ...learns.map((it) => missText(it, names))];
 }
 
 export function viewVerdict({ difference, faulty }: ProcessComparison): string {

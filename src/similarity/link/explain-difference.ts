@@ -89,7 +89,8 @@ export function comparisonText({ faulty, difference }: ProcessComparison, first 
   return faulty ? `is faulty in ${sideName(faulty)}` : differenceText(difference, { first });
 }
 
-function differenceText(difference: FirstDifference | undefined, names: Names): string {
+/** Like `comparisonText` for a correct process, with any names. */
+export function differenceText(difference: FirstDifference | undefined, names: Names): string {
   if (difference === undefined) return 'has the same view in both';
   const { cause, round } = difference;
   switch (cause.kind) {

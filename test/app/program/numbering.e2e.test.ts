@@ -128,6 +128,15 @@ test.each([
   expect(json).not.toContain('Phrase');
 });
 
+test.each(['refute eig -n 3 -f 1 -r 1 --trace --json', "run eig '011 p0@1:p1' -f 1 -r 1 --json"])(
+  'the names of the processes leave the JSON of %s unchanged',
+  async (line) => {
+    const { stdout, stderr } = await sameview(`${line} --first-process 1 --process-names a,b`);
+    expect(processesIn(stdout)).toBe(processesIn(await outputOf(line)));
+    expect(stderr).toContain('have no effect with the reporter json');
+  },
+);
+
 const FIGURES = [
   "run eig '011 p0@1:p1' -f 1 -r 1 --trace --format text",
   'valence floodset -n 3 -f 1 -r 1 --format text',

@@ -31,8 +31,8 @@ function shifted(text: string): string {
   return text.replace(/\bp(\d+)/g, (_, p) => `p${Number(p) + 1}`);
 }
 
-/** The process names in the page's texts, labels and fields, once it has drawn everything. */
-async function namesOn({ page }: Visit): Promise<string> {
+/** The page's texts, labels and fields, once it has drawn everything. */
+async function textOn({ page }: Visit): Promise<string> {
   await page.locator('main').waitFor();
   await page.waitForFunction(() => !document.querySelector('[aria-busy]'));
   const html = await page.evaluate(async () => {
@@ -41,20 +41,25 @@ async function namesOn({ page }: Visit): Promise<string> {
     for (const it of copy.querySelectorAll('script, dialog')) it.remove();
     return [copy.innerHTML, ...[...copy.querySelectorAll('input')].map((it) => it.value)].join(' ');
   });
-  const text = html.replace(/<\/?tspan[^>]*>|(<\/\w+>)?<sub>| href="[^"]*"/g, '').normalize('NFKC');
-  return text.match(/.{0,25}\bp\d/g)!.join('\n');
+  return html.replace(/<\/?tspan[^>]*>|(<\/\w+>)?<sub>| href="[^"]*"/g, '').normalize('NFKC');
+}
+
+async function textOfEveryView(html: string, hash: string): Promise<string> {
+  const visit = await chromium.visit(`${chromium.save(html)}#${hash}`);
+  const shown = [await textOn(visit)];
+  for (const view of await visit.page.locator('[aria-label=View] option').allTextContents()) {
+    await visit.choose(view);
+    shown.push(await textOn(visit));
+  }
+  return shown.join('\n');
 }
 
 async function expectFromOne(line: string, hash: string, stdin: string): Promise<void> {
   const { stdout, stderr } = await sameview(line, { stdin });
   expect(stdout, stderr).not.toBe('');
-  const visit = await chromium.visit(`${chromium.save(stdout)}#${hash}`);
-  const shown = [await namesOn(visit)];
-  for (const view of await visit.page.locator('[aria-label=View] option').allTextContents()) {
-    await visit.choose(view);
-    shown.push(await namesOn(visit));
-  }
-  expect(shown.join('\n').match(/.*\bp0/g)).toBeNull();
+  const shown = await textOfEveryView(stdout, hash);
+  expect(shown).toMatch(/\bp\d/);
+  expect(shown.match(/.{0,25}\bp0/g)).toBeNull();
 }
 
 test.for(PAGES)('no view of %s #%s shows p0 with --first 1', ([line, hash, stdin = '']) =>
@@ -67,3 +72,31 @@ test.for(PAGES.slice(4, 6))('%s #%s follows --first-process', ([line, hash, stdi
 
 test('a chain file with first=1 keeps its numbering', () =>
   expectFromOne('explore -', '', `${HEADER} first=1\n000\n~p2 000 p1@1-p3\n`));
+
+const REFUTE = 'refute floodset -n 3 -f 1 -r 1 --format html --why --trace';
+const NAMES = '--process-names Ann,Bob,Cy --value-names no,yes';
+
+test('refute numbers its report like its page, and still reproduces the result', async () => {
+  const { stdout, stderr } = await sameview(`${REFUTE} --first-process 1`);
+  expect(stderr + (await textOfEveryView(stdout, ''))).not.toMatch(/\bp0|no effect/);
+  const [, line = ''] = /Reproduce: sameview (.*)/.exec(stderr)!;
+  const [violation] = /agreement: p.*/.exec(stderr)!;
+  expect((await sameview(line)).stdout).toContain(violation);
+});
+
+/** Notation that is meant to be typed keeps its numbers. */
+const TYPED = /sameview run [^<\n]*| [01]{3} p[^<\n]*$/gm;
+const UNNAMED = /.{0,25}(\bp\d|(decides?|input|inputs are|'s) [01]\b|>[01]-valent|<b>[01]<)/g;
+
+test.for([
+  [REFUTE, ''],
+  [REFUTE, 'run=011&round=0'],
+  [REFUTE, 'tour=tipping-point'],
+  ["run floodset '011 p0@1:p1' -f 1 -r 1 --format html", ''],
+])('%s #%s has the given names in its report and every view', async ([line, hash = '']) => {
+  const { stdout, stderr } = await sameview(`${line} ${NAMES}`);
+  expect(stderr).not.toContain('no effect');
+  const shown = `${stderr}${await textOfEveryView(stdout, hash)}`;
+  expect(shown).toContain('Bob');
+  expect(shown.replace(TYPED, '').match(UNNAMED)).toBeNull();
+});

@@ -1,3 +1,4 @@
+import { type Names, valueName } from '../../../support/text/names.js';
 import { type PositionRange, shareBefore } from '../../position.js';
 import type { RefutedAlgorithm } from '../../subject/subject.js';
 import { h } from '../dom.js';
@@ -25,14 +26,14 @@ export function decisionStrips(algorithm: RefutedAlgorithm, chain: PositionRange
 }
 
 /** What the colours of the strips mean. */
-export function decisionLegend(): HTMLElement {
+export function decisionLegend(names: Names): HTMLElement {
   const key = (decides: string, words: string): HTMLElement =>
     h('span', {}, h('span', { class: `swatch decides-${decides}` }), words);
   return h(
     'p',
     { class: 'legend row minor' },
-    key('0', 'all decide 0'),
-    key('1', 'all decide 1'),
+    key('0', `all decide ${valueName(names, 0)}`),
+    key('1', `all decide ${valueName(names, 1)}`),
     key('broken', 'they disagree'),
   );
 }

@@ -51,7 +51,7 @@ export class ProofMap {
         blamesProcesses ? h('span', {}, tokens) : undefined,
       ),
       this.#rows,
-      refutedIn(subject)?.samples.length ? decisionLegend() : undefined,
+      refutedIn(subject)?.samples.length ? decisionLegend(page.names) : undefined,
     );
   }
 

@@ -58,7 +58,7 @@ class MotionView implements Panel {
     if (subject.kind === 'given' || stop?.kind === 'limit')
       return { decisions: execution.inputs.map(() => '?') };
     if (subject.algorithm !== undefined)
-      return algorithmDecisions(subject.algorithm, execution, index, witness);
+      return algorithmDecisions(subject.algorithm, execution, index, witness, this.page.names);
     // The first link starts at the first execution, so that execution's rule is shown there.
     const end = index === chain.last ? 'last' : index === chain.first + 1n ? 'first' : undefined;
     return forcedDecisions(this.#choice.value === '1' ? '1' : '0', execution, end);

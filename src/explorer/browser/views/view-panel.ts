@@ -8,7 +8,7 @@ import {
 } from '../../../similarity/link/view-rows.js';
 import { count } from '../../../support/text/count.js';
 import { processNames } from '../../../support/text/list.js';
-import { type Names, processName } from '../../../support/text/names.js';
+import { type Names, processName, valueName } from '../../../support/text/names.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { type Child, each, fill, h, headerRow, label } from '../dom.js';
 import type { Panel, ShownLink } from '../proof/panel.js';
@@ -84,7 +84,7 @@ export class ViewPanel implements Panel {
         {},
         headerRow([h('span', { class: 'hidden' }, 'when'), 'first execution', 'second execution']),
       ),
-      h('tbody', {}, startRow(comparison, process), ...rows),
+      h('tbody', {}, startRow(comparison, process, this.names), ...rows),
     );
   }
 
@@ -96,8 +96,8 @@ export class ViewPanel implements Panel {
       heard.every((it) => it.side === 'both' && !it.differs) && (dead ?? 'both') === 'both';
     const rowPath = `${path}/${to}`;
     const news = (side: 'first' | 'second'): Child =>
-      (status === 'parts' ? learnedPhrases(row.learned()[side], this.names.first ?? 0) : []).map(
-        (it) => h('div', { class: 'minor' }, label(`only here: ${it}`)),
+      (status === 'parts' ? learnedPhrases(row.learned()[side], this.names) : []).map((it) =>
+        h('div', { class: 'minor' }, label(`only here: ${it}`)),
       );
     const cell = (side: 'first' | 'second'): Child =>
       dead === side || dead === 'both'
@@ -198,10 +198,12 @@ const MEANINGS = {
   after: 'already differs',
 } as const;
 
-function startRow(comparison: Comparison, process: number): HTMLElement {
+function startRow(comparison: Comparison, process: number, names: Names): HTMLElement {
   const isDifferent = inputDiffers(comparison, process);
   const executions = [comparison.first, comparison.second].slice(0, isDifferent ? 2 : 1);
-  const cells = executions.map(({ execution }) => [`has input ${execution.inputs[process]}`]);
+  const cells = executions.map(({ execution }) => [
+    `has input ${valueName(names, execution.inputs[process]!)}`,
+  ]);
   return tableRow('start', isDifferent ? 'parts' : 'same', 'initial state', cells);
 }
 
@@ -254,7 +256,7 @@ function nodeElement(node: ViewNode, side: 'first' | 'second', names: Names): HT
   const value = inputs?.[side === 'first' ? 0 : 1];
   const words = [
     label(processName(names, process)),
-    value === undefined ? undefined : h('b', {}, String(value)),
+    value === undefined ? undefined : h('b', {}, valueName(names, value)),
     isFolded ? ' …' : undefined,
     isAbsent ? h('span', { class: 'hidden' }, ' (no message received)') : undefined,
   ];

@@ -1,6 +1,7 @@
 import type { Value } from '../../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../../model/failures/adversary.js';
+import type { Names } from '../../../support/text/names.js';
 import { writeData } from './data-text.js';
 import { describe, ForeignValue, safeSnippet } from './describe.js';
 import { copyMessage, NotPlainData } from './message.js';
@@ -122,6 +123,11 @@ export function valueText(value: unknown, otherwise = 'nothing'): string {
 /** Like `valueText`, but uses the value's name if it has one. */
 export function namedValueText(value: unknown, names: readonly string[] | undefined): string {
   return (typeof value === 'number' && names?.[value]) || valueText(value);
+}
+
+/** A decision in a table or on a diagram, where a dash stands for none. */
+export function decisionText(value: unknown, { values }: Names, dash = '-'): string {
+  return value === undefined ? dash : namedValueText(value, values);
 }
 
 /** What to decide instead of an invalid value, if the problem has names for its values. */

@@ -1,37 +1,38 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { quotedExecution } from '../../../model/notation/notation.js';
+import { quotedNamed } from '../../../model/notation/notation.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import { closest } from '../../../support/text/closest.js';
 import { groupedCount } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../../support/text/names.js';
 import type { AlgorithmFault, Call, NotDeterministicFault, StoppedFault } from './fault.js';
 import type { SearchProgress } from './limits.js';
 import { STANDARD_PROPERTIES } from './property.js';
 
 /** Describes why an algorithm cannot be checked: what it did, in which call and execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
-  return diagnoseNumbered(fault, 0);
+  return diagnoseNamed(fault, DEFAULT_NAMES);
 }
 
-/** Like `diagnose`, but numbers the processes from `first`. */
-export function diagnoseNumbered(fault: AlgorithmFault, first: number): Diagnostic {
+/** Like `diagnose`, but with the reader's names for the processes. */
+export function diagnoseNamed(fault: AlgorithmFault, names: Names): Diagnostic {
   const hint = [hintFor(fault) || [], fault.details ?? []].flat().map(visible).join('\n  ');
   const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';
   return diagnosticOf(
     fault.code,
     undefined,
-    visible(messageOf(fault, first) + coin),
+    visible(messageOf(fault, names) + coin),
     hint || undefined,
   );
 }
 
-function messageOf(fault: AlgorithmFault, first: number): string {
+function messageOf(fault: AlgorithmFault, names: Names): string {
   const describeAction = (
     { call, execution }: { call: Call; execution: Execution },
     action: string,
-  ) => `${callText(call, first)} ${action} ${inExecution(execution, first)}`;
+  ) => `${callText(call, names)} ${action} ${inExecution(execution, names)}`;
   switch (fault.code) {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
@@ -67,16 +68,16 @@ function messageOf(fault: AlgorithmFault, first: number): string {
     case 'algorithm.decision':
       return describeAction(fault, `returned ${fault.found}`);
     case 'algorithm.not-deterministic':
-      return notDeterministic(fault, first);
+      return notDeterministic(fault, names);
     case 'algorithm.time':
-      return `${stoppedAt(fault, first)} exceeded the time limit`;
+      return `${stoppedAt(fault, names)} exceeded the time limit`;
     case 'algorithm.memory':
       return fault.search
         ? searchOutOfMemory(fault.search)
-        : `${stoppedAt(fault, first)} exceeded the memory limit`;
+        : `${stoppedAt(fault, names)} exceeded the memory limit`;
     case 'algorithm.exited': {
       const error = fault.error === undefined ? '' : `: ${fault.error}`;
-      return `${stoppedAt(fault, first)} terminated its host process${error}`;
+      return `${stoppedAt(fault, names)} terminated its host process${error}`;
     }
   }
 }
@@ -123,14 +124,14 @@ function propertyHint(name: string, own: readonly string[]): string {
   return `use ${list(known, 'or')}, or add a custom property to the algorithm's "properties"`;
 }
 
-function notDeterministic(fault: NotDeterministicFault, first: number): string {
+function notDeterministic(fault: NotDeterministicFault, names: Names): string {
   const { execution, other, process, decisions } = fault;
   const [one, two] = decisions;
-  const name = `p${process + first}`;
+  const name = processName(names, process);
   return execution === other
-    ? `${name} decided ${one} ${inExecution(execution, first)}, but ${two} when it was repeated`
-    : `${name} decided ${one} ${inExecution(execution, first)} ` +
-        `but ${two} ${inExecution(other, first)}, ` +
+    ? `${name} decided ${one} ${inExecution(execution, names)}, but ${two} when it was repeated`
+    : `${name} decided ${one} ${inExecution(execution, names)} ` +
+        `but ${two} ${inExecution(other, names)}, ` +
         'although it has the same view in both';
 }
 
@@ -140,18 +141,18 @@ function searchOutOfMemory({ states, round }: SearchProgress): string {
 }
 
 /** A module that exits abruptly may have got further than it reported. */
-function stoppedAt({ code, execution, call }: StoppedFault, first: number): string {
+function stoppedAt({ code, execution, call }: StoppedFault, names: Names): string {
   if (call !== undefined)
     return (
-      callText(call, first) + (execution === undefined ? '' : ` ${inExecution(execution, first)}`)
+      callText(call, names) + (execution === undefined ? '' : ` ${inExecution(execution, names)}`)
     );
   return code === 'algorithm.time' ? 'loading the module' : 'loading or first calling the module';
 }
 
-function callText({ function: name, process, round }: Call, first: number): string {
-  return `${name} for p${process + first}${round === 0 ? '' : ` in round ${round}`}`;
+function callText({ function: name, process, round }: Call, names: Names): string {
+  return `${name} for ${processName(names, process)}${round === 0 ? '' : ` in round ${round}`}`;
 }
 
-function inExecution(execution: Execution, first: number): string {
-  return `in execution ${quotedExecution(execution, first)}`;
+function inExecution(execution: Execution, names: Names): string {
+  return `in execution ${quotedNamed(execution, names)}`;
 }

@@ -3,15 +3,15 @@ import type { Model } from '../../../kernel/model/model.js';
 import { byzantineIn } from '../../../model/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../../model/failures/bounds.js';
 import { faultyIn } from '../../../model/failures/omissions.js';
-import { quotedExecution, quotedNamed } from '../../../model/notation/notation.js';
+import { quotedNamed } from '../../../model/notation/notation.js';
 import { omittingText } from '../../../similarity/link/explain-difference.js';
 import { abbreviated, grouped, groupedCount } from '../../../support/text/count.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../../support/text/names.js';
-import { namedValueText, valueText } from '../algorithm/decided-value.js';
+import { namedValueText } from '../algorithm/decided-value.js';
 import { safeSnippet } from '../algorithm/describe.js';
-import { describeDecision, type Outcome } from '../algorithm/outcome.js';
+import { describeDecision } from '../algorithm/outcome.js';
 import {
   type Counterexample,
   INTEGRITY,
@@ -158,7 +158,7 @@ function explainSearch(refuted: Refuted, names: Names): readonly string[] {
       'It is one of the executions that prove the lower bound for ' +
         `${problem.agreement}-set agreement.`,
     ];
-  if (found.tipping === undefined) return explainChainEnd(model, counterexample);
+  if (found.tipping === undefined) return explainChainEnd(model, counterexample, names);
   return [
     ...(adversaryOf(model).forging ? [CRASH_IS_BYZANTINE] : []),
     ...explainTipping(model, found.tipping, runs, counterexample, names),
@@ -175,9 +175,11 @@ function explainCoverage(coverage: SearchExtent): string {
 function explainChainEnd(
   model: Model,
   { execution, violation }: Counterexample,
+  names: Names,
 ): readonly string[] {
-  const value = execution.inputs[0];
-  const end = value === 0 ? 'α^0' : `α^${model.n}`;
+  const input = execution.inputs[0]!;
+  const value = valueName(names, input);
+  const end = input === 0 ? 'α^0' : `α^${model.n}`;
   const required =
     violation.property === 'validity' ? `, so validity requires deciding ${value}` : '';
   return [`In ${end}, nothing fails and all inputs are ${value}${required}.`];
@@ -195,24 +197,23 @@ function explainTipping(
   names: Names,
 ): readonly string[] {
   const { links, index, before, after, witness } = tipping;
-  // The chain's name for an execution counts the processes from 0.
-  const called = names.first ? quotedNamed(after.execution, names) : tipping.name;
+  // The chain's name for an execution calls the processes p0, p1 and so on.
+  const called =
+    names.first || names.processes ? quotedNamed(after.execution, names) : tipping.name;
   const culprit = execution === before.execution ? 'first' : 'second';
+  const [zero, one] = [0, 1].map((value) => valueName(names, value));
   return [
-    `By validity, the algorithm decides 0 in α^0 (all inputs are 0) and 1 in α^${n} (all are 1).`,
+    `By validity, the algorithm decides ${zero} in α^0 (all inputs are ${zero}) ` +
+      `and ${one} in α^${n} (all are ${one}).`,
     `A chain of ${groupedCount(links, 'link')} connects them, and each link has a witness that ` +
       'cannot distinguish its two executions.',
     `So the decision must change at some link. Running ${runs} executions located it at link ` +
       `${abbreviated(index)}, which leads to ` +
       `${called.length > 160 ? `${called.slice(0, 160)}…` : called}.`,
     `${processName(names, witness)} has the same view in both executions of that link, so it ` +
-      `${decided(before, witness)} in both.`,
+      `decides ${namedValueText(before.decisions[witness]?.value, names.values)} in both.`,
     `But the decision changes across the link, so the ${culprit} execution is a counterexample.`,
   ];
-}
-
-function decided({ decisions }: Outcome, process: number): string {
-  return `decides ${valueText(decisions[process]?.value)}`;
 }
 
 /** The display name of the violated property. */
@@ -233,16 +234,21 @@ export function explainUncounted(
   first = 0,
   names?: readonly string[],
 ): string {
+  return uncountedText(uncounted, { first, values: names });
+}
+
+/** Like `explainUncounted`, with any names. */
+export function uncountedText(uncounted: UncountedAnswer, names: Names): string {
   // `answer` was ignored. `counts` is the earlier decision that counts instead, if there is one.
   const { answer, counts, execution } = uncounted;
-  const process = uncounted.process + first;
-  const where = `in execution ${quotedExecution(execution, first)}`;
-  const words = describeDecision(answer, names);
+  const process = processName(names, uncounted.process);
+  const where = `in execution ${quotedNamed(execution, names)}`;
+  const words = describeDecision(answer, names.values);
   return counts === undefined
-    ? `The algorithm decides before its last round: p${process} would decide ${words} ${where}. ` +
+    ? `The algorithm decides before its last round: ${process} would decide ${words} ${where}. ` +
         'Early decisions are ignored unless the algorithm sets "early: true" ' +
         '(Python: "early = True"; line protocol: "sameview 1 early").'
-    : `The algorithm changes its decision: p${process} decides ` +
-        `${describeDecision(counts, names)}, but would decide ${words} ${where}. ` +
+    : `The algorithm changes its decision: ${process} decides ` +
+        `${describeDecision(counts, names.values)}, but would decide ${words} ${where}. ` +
         'Only the first decision counts.';
 }

@@ -1,5 +1,7 @@
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { OutputForm, Reply } from '../../../commands/framework/declare/declaration.js';
+import { withTraits } from '../../../commands/framework/declare/option.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
 import { highlightedProcess } from '../../../commands/options/highlight.js';
@@ -41,6 +43,21 @@ export function isDrawn(options: FigureOptions): boolean {
   if ((format ?? output) === undefined || isReportFile(options)) return false;
   if (reporter === 'human' || (output ?? '-') !== '-') return true;
   throw usageError('the diagram and the report cannot both go to standard output', 'add -o FILE');
+}
+
+const PROCESS_NAMING: readonly unknown[] = ['--process-names', '--first-process'];
+
+/** Declares that the options for naming processes also apply to a page and to the text report. */
+export function declareNamesInReport(command: CommandUnknownOpts): void {
+  for (const option of command.options.filter(({ long }) => PROCESS_NAMING.includes(long))) {
+    withTraits(option, {
+      whyIgnored: ({ options }) => {
+        const reporter = options['reporter'] as Reporter;
+        const isUsed = reporter === 'human' || isDrawn({ ...options, reporter });
+        return isUsed ? undefined : `with the reporter ${reporter}`;
+      },
+    });
+  }
 }
 
 /** Whether `-o` names the file for a report, as in `--json -o result.json`. */

@@ -41,6 +41,7 @@ import {
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import {
+  declareNamesInReport,
   EXECUTION_FORMATS,
   type FigureOptions,
   isDrawn,
@@ -64,6 +65,7 @@ import {
   withLimits,
   withProblem,
 } from './options.js';
+import { reportNames } from './report-names.js';
 import { algorithmError, runSearch } from './run-search.js';
 
 const HELP = `
@@ -219,6 +221,7 @@ export const declare: Declare = (command, context, toAction) => {
         options.list ? bundledList() : refute(context, referenceOf(algorithm, options), options),
       ),
     );
+  declareNamesInReport(command);
 };
 
 interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptions, FigureOptions {
@@ -298,9 +301,12 @@ async function reply(
     await context.note(UNUSED_COIN_NOTE);
   }
   const asked = requestedSetting(options);
+  const names = reportNames(options);
+  // A command numbers the processes as the report does, and says so with --first.
+  const flags = { ...options, first: names.first };
   const reproduce = (refuted: Refuted, isPiped = false) =>
     runCommand(reference, reproductionOf(asked, refuted), context.shell, {
-      ...options,
+      ...flags,
       isPiped,
       isTraced: refuted.sent !== undefined,
     });
@@ -310,15 +316,15 @@ async function reply(
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     asked: { ...asked, properties: expandedProperties(asked, judgement) },
-    names: { first: options.first },
+    names,
     warnings: optionWarnings(context, reference, judgement, options),
     withOptions: (added: readonly string[]) => withExtraOptions(context, added),
     notes: [...limitNotes(judgement), ...traceNotes(judgement, options)],
     why: options.why ?? false,
     reproduce,
-    reproduceMalformed: attack && runCommand(reference, attack, context.shell, options),
+    reproduceMalformed: attack && runCommand(reference, attack, context.shell, flags),
     reproduceReached: (reached: ReachedCheck) =>
-      runCommand(reference, reachedReproduction(asked, judgement, reached), context.shell, options),
+      runCommand(reference, reachedReproduction(asked, judgement, reached), context.shell, flags),
     acceptUnproven: options.acceptUnproven ?? false,
     unconditional: options.unconditional ?? false,
   };
@@ -329,7 +335,7 @@ async function reply(
     execution: trials.worst.execution,
     setting: { ...reproductionOf(asked, judgement).setting, coin: undefined },
   };
-  const command = runCommand(reference, worst, context.shell, options);
+  const command = runCommand(reference, worst, context.shell, flags);
   const notes = [`Reproduce: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
   if (options.plot === undefined) return answer;

@@ -17,6 +17,7 @@ import { interruptedText } from '../report/refute/progress.js';
 import { type Reproduction, runCommand } from '../report/refute/reproduce.js';
 import { assertNoNameClash } from './name-clash.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from './options.js';
+import { type ReportNameOptions, reportNames } from './report-names.js';
 import { StageTimer } from './stage-timer.js';
 import { UserOutputSanitizer } from './user-output-sanitizer.js';
 
@@ -63,9 +64,11 @@ export function algorithmError(
   { files, shell }: Context,
   reference: string,
   { fault }: Unjudged,
-  options: LimitOptions & SettingOptions & { readonly first?: number | undefined },
+  options: LimitOptions & SettingOptions & ReportNameOptions,
 ): CommandError {
-  const reproduceCommand = (it: Reproduction) => runCommand(reference, it, shell, options);
+  const names = reportNames(options);
+  const reproduceCommand = (it: Reproduction) =>
+    runCommand(reference, it, shell, { ...options, first: names.first });
   // A quoted source line replaces the traceback.
   const { details: _, ...untraced } = fault;
   const { place } = fault;
@@ -74,7 +77,7 @@ export function algorithmError(
     settingFrom(options),
     files.directory,
     reproduceCommand,
-    options.first,
+    names,
   );
   if (place === undefined)
     return new CommandError(diagnostic, sourceOf(reference, files.directory));

@@ -33,6 +33,7 @@ import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import {
+  declareNamesInReport,
   EXECUTION_FORMATS,
   type FigureOptions,
   figureReply,
@@ -58,6 +59,7 @@ import {
   withLimits,
   withProblem,
 } from './options.js';
+import { reportNames } from './report-names.js';
 import { algorithmError, performIsolated, settingError } from './run-search.js';
 
 const HELP = `
@@ -149,6 +151,7 @@ export const declare: Declare = (command, context, toAction) => {
         run(context, ...argumentsOf(one, two, options), options),
       ),
     );
+  declareNamesInReport(command);
 };
 
 async function run(
@@ -157,12 +160,13 @@ async function run(
   text: string,
   options: RunOptions,
 ): Promise<Reply> {
-  const { reporter, first } = options;
+  const { reporter } = options;
   const hasFigure = isDrawn(options);
   const replayed = await replay(context, reference, text, options);
   const source = sourceOf(reference, context.files.directory);
   const warnings = replayed.violations[0] ? [] : nonUniformWarnings(context, replayed.model);
-  const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first, warnings);
+  const reported = withoutFigureDetails(replayed, options);
+  const answer = replayAnswer(reported, source, reportNames(options), warnings);
   if (!hasFigure) return { ...answer, form: reportForm(options) };
   const drawn = { ...replayed, violation: replayed.violations[0] };
   const figure = isPage(options)

@@ -52,6 +52,8 @@ export class AlgorithmPage {
   readonly #valence: ValenceLine | undefined;
   readonly #byzantine: ByzantineControls | undefined;
   readonly #names: Names;
+  /** The notation that the reader types has numbered processes, whatever their names are. */
+  readonly #numbering: Names;
   readonly #table: RoundTable;
   readonly #board = new BoardFrame((handle) => this.#onBoardClick(handle));
   readonly #title = h('h1');
@@ -61,7 +63,7 @@ export class AlgorithmPage {
   readonly #command = h('code');
   readonly #notation: HTMLInputElement = h('input', {
     spellcheck: 'false',
-    onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model, this.#names)),
+    onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model, this.#numbering)),
   });
   /** What the algorithm does in this execution. Undefined while the runner is working on it. */
   #shown: ShownRun | undefined;
@@ -76,6 +78,7 @@ export class AlgorithmPage {
   ) {
     const { model } = subject;
     this.#names = subject.names ?? DEFAULT_NAMES;
+    this.#numbering = { first: this.#names.first };
     const edit = (execution: Execution) => this.#edit(execution);
     if ('newRunner' in source) {
       const { newRunner } = source;
@@ -89,7 +92,7 @@ export class AlgorithmPage {
         this.#byzantine = new ByzantineControls(model, this.#names, newRunner(), edit, () =>
           this.#drawRound(),
         );
-      else this.#valence = new ValenceLine(newRunner());
+      else this.#valence = new ValenceLine(newRunner(), this.#names);
     }
     this.#notation.readOnly = !this.#runner;
     this.#table = new RoundTable(model, this.#names, this.#runner && edit, this.#byzantine);
@@ -149,7 +152,7 @@ export class AlgorithmPage {
     this.place = place;
     this.#shown = undefined;
     this.showNotice('');
-    this.#notation.value = formatNamed(place.execution, this.#names);
+    this.#notation.value = formatNamed(place.execution, this.#numbering);
     const show = (shown: ShownRun): void => {
       if (opensOn === 'violation' && shown.violation)
         this.place = { ...this.place, round: shown.violation.round };

@@ -7,6 +7,7 @@ import {
 import { EARLY_DECISION_SIZE } from '../../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../../draw/board/board-layout.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
+import { stretchOf } from '../../../draw/board/value-room.js';
 import { h, set } from '../../../explorer/browser/dom.js';
 import { BoardView } from '../../../explorer/browser/widgets/board-view.js';
 import { pinnedColumn } from './pinned-column.js';
@@ -36,7 +37,7 @@ export class BoardFrame {
     this.legend = legend;
     // The copy of the inputs would hide their handles, so it only appears after scrolling.
     const onscroll = () => set(this.element, 'data-scrolled', this.element.scrollLeft > 0);
-    const names = pinnedColumn(element, 'names');
+    const names = pinnedColumn(element, 'names', () => (this.#board ? stretchOf(this.#board) : 0));
     names.onclick = ({ clientY }) => touch(this.#inputAt(clientY));
     this.element = h(
       'section',
@@ -68,7 +69,7 @@ export class BoardFrame {
   }
 
   /** Scrolls no further than is needed to show the current round, or its end and decisions. */
-  #scroll({ geometry }: BoardLayout): void {
+  #scroll({ geometry, stretch }: BoardLayout): void {
     const { element } = this;
     const board = this.#board!;
     const { round = 0 } = board;
@@ -80,7 +81,7 @@ export class BoardFrame {
     const max = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
     const decides = board.comparison.processes.some((p) => earlyDecisionRound(board, p) === round);
     const end = edges[round]! + (decides ? EARLY_DECISION_SIZE : 0);
-    const min = scale * (end + DECISIONS_WIDTH) - element.clientWidth;
+    const min = scale * (end + DECISIONS_WIDTH + stretch) - element.clientWidth;
     element.scrollLeft = Math.max(min, Math.min(max, element.scrollLeft));
   }
 }

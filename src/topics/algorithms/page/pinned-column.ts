@@ -17,14 +17,21 @@ type ColumnName = keyof typeof COLUMNS;
  * A copy of the names and inputs, or of the decisions, in an execution's diagram (`board`). It goes
  * before or after the diagram in a scrolling frame. It lies exactly over the original, and sticks
  * to the frame's edge while the original is out of view.
+ * @param stretch returns how much wider than usual the inputs are
  */
-export function pinnedColumn(board: HTMLElement, name: ColumnName): HTMLElement {
+export function pinnedColumn(
+  board: HTMLElement,
+  name: ColumnName,
+  stretch = (): number => 0,
+): HTMLElement {
   const element = h('div', { class: `pinned pinned-${name}`, 'aria-hidden': 'true' });
   const update = () => {
     const svg = board.querySelector('svg');
     const isCut = board.offsetWidth > (board.parentElement?.clientWidth ?? 0);
     element.hidden = !svg || !isCut;
-    element.replaceChildren(...(svg && isCut ? [croppedCopy(svg, name, element.style)] : []));
+    element.replaceChildren(
+      ...(svg && isCut ? [croppedCopy(svg, name, element.style, stretch())] : []),
+    );
   };
   new MutationObserver(update).observe(board, { childList: true });
   window.addEventListener('resize', update);
@@ -32,11 +39,16 @@ export function pinnedColumn(board: HTMLElement, name: ColumnName): HTMLElement 
 }
 
 /** Copies the board without its handles, and sets `style` to cover the original column. */
-function croppedCopy(svg: SVGSVGElement, name: ColumnName, style: CSSStyleDeclaration): Element {
+function croppedCopy(
+  svg: SVGSVGElement,
+  name: ColumnName,
+  style: CSSStyleDeclaration,
+  stretch: number,
+): Element {
   const { selector, narrowest, after } = COLUMNS[name];
   const boxes = [...svg.querySelectorAll<SVGGraphicsElement>(selector)].map((it) => it.getBBox());
   const from = Math.min(...boxes.map(({ x }) => x));
-  const to = Math.max(...boxes.map(({ x, width }) => x + width)) + after;
+  const to = Math.max(...boxes.map(({ x, width }) => x + width)) + after + stretch;
   const width = Math.max(narrowest, to - from + 2 * PADDING);
   const left = (from + to - width) / 2;
   const { a: scale, e: offset } = svg.getCTM()!;

@@ -25,7 +25,7 @@ export interface AlgorithmSubject {
   readonly recording?: ShownRun;
   readonly model: Model;
   readonly demands: Demands;
-  /** What the page calls the processes. `start`, URLs and the algorithm count from 0. */
+  /** What the page calls processes and values. `start`, URLs and the algorithm count from 0. */
   readonly names?: Names | undefined;
   /** The execution that the page opens with, in notation, and its coin. */
   readonly start: string;

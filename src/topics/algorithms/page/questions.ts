@@ -7,7 +7,7 @@ import type { Work } from '../../../support/work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, withCoin } from '../algorithm/coin.js';
 import { describeAtLength } from '../algorithm/describe.js';
-import { diagnoseNumbered } from '../algorithm/diagnose.js';
+import { diagnoseNamed } from '../algorithm/diagnose.js';
 import { failureAfter, MAX_AFTER } from '../analyses/failure-after.js';
 import { refuteInSteps } from '../analyses/refute.js';
 import { replay } from '../analyses/replay.js';
@@ -61,7 +61,7 @@ export const QUESTIONS = { run, messages, valences, fromHere, anywhere };
 /** Runs the algorithm in one execution. */
 function* run(
   algorithm: Algorithm,
-  { model, demands, names }: AlgorithmSubject,
+  { model, demands, names = DEFAULT_NAMES }: AlgorithmSubject,
   place: RunPlace,
 ): Work<ShownRun> {
   const { execution } = place;
@@ -70,16 +70,14 @@ function* run(
   const detailed = trace(simulator, execution, describeAtLength);
   const forging = isByzantine(model) && forgeableIn(simulator, execution);
   yield 1;
-  const first = names?.first ?? 0;
-  const setting = { ...demands, ...model, coin, first, explain: true, isTraced: true };
+  const setting = { ...demands, ...model, coin, explain: true, isTraced: true };
   const result = replay(algorithm, execution, setting);
-  if (result.kind === 'replayed')
-    return { ...shownRun(result, names ?? DEFAULT_NAMES, detailed), ...forging };
+  if (result.kind === 'replayed') return { ...shownRun(result, names, detailed), ...forging };
   if (result.kind !== 'faulty') throw new RangeError('not an execution of the model');
   const { fault } = result;
   const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
-  const words = diagnoseNumbered(fault, first).message;
-  const traced = shownTrace(detailed, names ?? DEFAULT_NAMES);
+  const words = diagnoseNamed(fault, names).message;
+  const traced = shownTrace(detailed, names);
   const failed = failedRun({ model, names }, execution, { words, round }, traced);
   return { name: algorithm.name, coin, ...failed, ...forging };
 }
@@ -106,7 +104,7 @@ function* messages(
 /** The values that can still be decided after each round, or the reason why they are unknown. */
 function* valences(
   algorithm: Algorithm,
-  { model, demands, names }: AlgorithmSubject,
+  { model, demands, names = DEFAULT_NAMES }: AlgorithmSubject,
   { execution, coin }: RunPlace,
 ): Work<ShownValences | string> {
   const request = { ...model, execution, coin, limit: MAX_CONFIGURATIONS };
@@ -119,7 +117,7 @@ function* valences(
         ? `the model has more than ${grouped(MAX_CONFIGURATIONS)} configurations`
         : 'it is unavailable with Byzantine failures';
     case 'faulty':
-      return diagnoseNumbered(result.fault, names?.first ?? 0).message;
+      return diagnoseNamed(result.fault, names).message;
     default:
       throw new RangeError('not an execution of the model');
   }
@@ -168,7 +166,7 @@ function* anywhere(
     case 'faulty': {
       const { fault } = result;
       if (fault.code !== 'algorithm.threw')
-        return { words: diagnoseNumbered(fault, subject.names?.first ?? 0).message };
+        return { words: diagnoseNamed(fault, subject.names ?? DEFAULT_NAMES).message };
       return {
         words,
         place: { execution: fault.execution, round: fault.call.round, coin: fault.coin },

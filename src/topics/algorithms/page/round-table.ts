@@ -11,7 +11,7 @@ import {
 } from '../../../model/failures/edits.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../../model/failures/omissions.js';
-import { type Names, processName } from '../../../support/text/names.js';
+import { type Names, processName, valueName } from '../../../support/text/names.js';
 import { shortened } from '../../../support/text/shortened.js';
 import type { TracedMessage, TracedRound } from '../engine/runtime/simulator/trace.js';
 import { messageTexts } from '../report/refute/trace.js';
@@ -121,7 +121,8 @@ export class RoundTable {
       textButton(words, () => this.onEdit?.(next), { id: `change-${p}` });
     const name = processName(this.names, p);
     const other = withNextInput(run, p, this.model);
-    if (round === 0) return offer(`Give ${name} input ${other.inputs[p]}`, other);
+    const input = valueName(this.names, other.inputs[p]!);
+    if (round === 0) return offer(`Give ${name} input ${input}`, other);
     const { byzantine } = this;
     if (byzantine)
       return faultyIn(run).has(p)

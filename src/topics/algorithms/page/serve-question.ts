@@ -1,7 +1,8 @@
+import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
 import { type Algorithm, always, sometimes } from '../algorithm/algorithm.js';
 import { bundled, bundledAlgorithm } from '../algorithm/bundled/bundled.js';
 import { describe } from '../algorithm/describe.js';
-import { diagnoseNumbered } from '../algorithm/diagnose.js';
+import { diagnoseNamed } from '../algorithm/diagnose.js';
 import { AlgorithmFaultError } from '../algorithm/fault.js';
 import { guarded } from '../engine/runtime/guarded.js';
 import { postToSupervisor } from '../isolation/browser/supervisor.js';
@@ -39,15 +40,15 @@ export function replyTo(request: RunnerRequest, load: () => Algorithm): RunnerRe
     }
     return { answer: step.value };
   } catch (error) {
-    return errorReply(error, subject.names?.first);
+    return errorReply(error, subject.names);
   }
 }
 
-export function errorReply(error: unknown, first = 0): RunnerReply {
+export function errorReply(error: unknown, names: Names = DEFAULT_NAMES): RunnerReply {
   return {
     error:
       error instanceof AlgorithmFaultError
-        ? diagnoseNumbered(error.fault, first).message
+        ? diagnoseNamed(error.fault, names).message
         : describe(error),
   };
 }

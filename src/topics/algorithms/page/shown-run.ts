@@ -1,7 +1,8 @@
 import type { Diagram } from '../../../draw/model/diagram.js';
 import { lossAt, type SentMessage } from '../../../model/failures/delivery.js';
 import type { Names } from '../../../support/text/names.js';
-import { valueText } from '../algorithm/decided-value.js';
+import { decisionText } from '../algorithm/decided-value.js';
+import { phraseText } from '../algorithm/phrase.js';
 import { type Counterexample, involvedProcesses } from '../algorithm/property.js';
 import { violationClause } from '../analyses/explanation.js';
 import type { Replayed } from '../analyses/replay.js';
@@ -41,7 +42,7 @@ export function shownRun(
   names: Names,
   detailed = replayed.trace ?? [],
 ): ShownRun {
-  const { outcome, violations, problem, causes = [], sent = [] } = replayed;
+  const { outcome, violations, problem, causePhrases = [], sent = [] } = replayed;
   const found = violations.map((violation): Counterexample => ({ ...outcome, violation }));
   const broken = found.map(
     (it) => `Violates ${violatedName(it.violation, problem)}: ${violationClause(it, names)}.`,
@@ -51,9 +52,9 @@ export function shownRun(
     coin: replayed.coin,
     violation: found[0] && { round: causingRound(found[0], replayed) },
     sentences: found[0]
-      ? [...broken, ...causes]
+      ? [...broken, ...causePhrases.map((it) => phraseText(it, names))]
       : [`This execution satisfies ${propertyNames(problem)}.`],
-    decisions: outcome.decisions.map((it) => valueText(it?.value, '–')),
+    decisions: outcome.decisions.map((it) => decisionText(it?.value, names, '–')),
     diagram: runDiagram({ ...replayed, violation: violations[0] }, names),
     trace: shownTrace(withMarks(detailed, replayed.trace), names),
     sent,

@@ -1,6 +1,6 @@
 import { fill, h, set } from '../../../explorer/browser/dom.js';
-import type { Value } from '../../../kernel/model/execution.js';
 import { list } from '../../../support/text/list.js';
+import { type Names, valueName } from '../../../support/text/names.js';
 import type { RunPlace } from './place.js';
 import type { ShownValences } from './questions.js';
 import type { AlgorithmRunner } from './runner.js';
@@ -16,7 +16,10 @@ export class ValenceLine {
   #isUnavailable = false;
   #round = 0;
 
-  constructor(readonly runner: AlgorithmRunner) {}
+  constructor(
+    readonly runner: AlgorithmRunner,
+    readonly names: Names,
+  ) {}
 
   /** Marks the valence as outdated. */
   reset(): void {
@@ -46,15 +49,14 @@ export class ValenceLine {
     if (this.#valences === undefined) return;
     const { along, longest } = this.#valences;
     const values = along[round]!;
+    const named = values.map((value) => valueName(this.names, value));
     const subject =
       round === 0 ? 'The initial configuration' : `After round ${round}, the configuration`;
-    const name =
-      values.length > 1 ? 'bivalent' : values.map((it) => `${it}-valent`).join() || 'stuck';
     const kept = along.findLastIndex((it) => it.length > 1);
     fill(this.element, [
       `${subject} is `,
-      h('strong', { 'data-valence': name }, name),
-      `: ${meaning(values)}. `,
+      h('strong', { 'data-valence': valenceName(values) }, valenceName(named)),
+      `: ${meaning(named)}. `,
       h('span', { class: 'how' }, score(kept, longest)),
     ]);
   }
@@ -64,10 +66,14 @@ export class ValenceLine {
   }
 }
 
-function meaning(values: readonly Value[]): string {
+function valenceName(values: readonly (number | string)[]): string {
+  return values.length > 1 ? 'bivalent' : values.map((it) => `${it}-valent`).join() || 'stuck';
+}
+
+function meaning(values: readonly string[]): string {
   if (values.length === 0) return 'no correct process can decide';
   if (values.length === 1) return `correct processes can only decide ${values[0]}`;
-  return `${list(values.map(String))} can ${values.length === 2 ? 'both' : 'all'} still be decided`;
+  return `${list(values)} can ${values.length === 2 ? 'both' : 'all'} still be decided`;
 }
 
 /** Compares the reader with the best adversary. Each number is a last bivalent round, or −1. */

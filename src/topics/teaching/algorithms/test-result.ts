@@ -9,7 +9,7 @@ import { count } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import type { Names } from '../../../support/text/names.js';
 import type { Assumption } from '../../algorithms/algorithm/assumption.js';
-import { diagnoseNumbered } from '../../algorithms/algorithm/diagnose.js';
+import { diagnoseNamed } from '../../algorithms/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../algorithms/algorithm/fault.js';
 import {
   brokenProperty,
@@ -187,10 +187,10 @@ function explainFault(
   { directory, again, names: { first = 0 } }: TestContext,
 ): Explanation {
   const { details = [], ...bare } = fault;
-  const { code, message, hint } = diagnoseNumbered(bare, first);
+  const { code, message, hint } = diagnoseNamed(bare, { first });
   const isThrown = code === 'algorithm.threw';
   const report = isThrown
-    ? (faultDiagnostic(fault, setting, directory, again, first).hint ?? '').split('\n')
+    ? (faultDiagnostic(fault, setting, directory, again, { first }).hint ?? '').split('\n')
     : details;
   const advice = KEEPS_USUAL_HINT.includes(fault.code) ? hint : STUDENT_HINTS[fault.code];
   return withoutFolder(directory, {

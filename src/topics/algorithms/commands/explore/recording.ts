@@ -21,7 +21,6 @@ export async function record(
   const setting = {
     ...settingFrom(options),
     execution,
-    first: names.first,
     explain: true,
     isTraced: true,
   };

@@ -1,6 +1,6 @@
 import { isByzantine } from '../../../../model/failures/adversary.js';
-import { quotedExecution, quotedNamed } from '../../../../model/notation/notation.js';
-import { namesFor, valueNamesOf } from '../../../../model/problem/describe.js';
+import { quotedNamed } from '../../../../model/notation/notation.js';
+import { namesFor } from '../../../../model/problem/describe.js';
 import type { Answer, Finding } from '../../../../report/answer.js';
 import type { Style } from '../../../../report/style.js';
 import type { Diagnostic } from '../../../../support/input/diagnostic.js';
@@ -9,7 +9,7 @@ import { DEFAULT_NAMES, type Names } from '../../../../support/text/names.js';
 import { phraseText } from '../../algorithm/phrase.js';
 import { nameOfProperty } from '../../algorithm/property.js';
 import type { RunSetting } from '../../algorithm/setting.js';
-import { brokenProperty, explainUncounted, violationClause } from '../../analyses/explanation.js';
+import { brokenProperty, uncountedText, violationClause } from '../../analyses/explanation.js';
 import type { Judgement, Refuted } from '../../analyses/plan/refutation.js';
 import { unreachedChecks } from '../../analyses/plan/refutation.js';
 import type { Replayed } from '../../analyses/replay.js';
@@ -93,9 +93,9 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   const succeeds = isSuccess(judgement, given);
   const isRejectedAsConditional = judgement.kind === 'proven' && !succeeds;
   const names = namesFor(judgement.model, given.names);
-  const leadingNotes = (first?: number) => [
+  const leadingNotes = (shown: Names) => [
     ...warnings,
-    ...uncountedNote(judgement, first),
+    ...uncountedNote(judgement, shown),
     ...(isRejectedAsConditional ? [NOT_UNCONDITIONAL] : []),
   ];
   const jsonNotes = [
@@ -103,7 +103,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     ...assumptionSentences(judgement.assumptions),
     ...(judgement.kind !== 'refuted' || why ? directSearchWords(judgement) : []),
     ...notes,
-    ...leadingNotes(),
+    ...leadingNotes(DEFAULT_NAMES),
     ...readingWords(judgement),
     ...forgeryNotes(judgement),
   ];
@@ -111,7 +111,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   const isDecisionInDiagram =
     judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
   const extras = {
-    warnings: isDecisionInDiagram && !why ? warnings : leadingNotes(names.first),
+    warnings: isDecisionInDiagram && !why ? warnings : leadingNotes(names),
     names,
     withOptions,
     remark,
@@ -212,28 +212,28 @@ function judgementFinding(
     : failure(source, 'algorithm.not-proven', conclusion);
 }
 
-/** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
+/** The answer of `run`. Only its text has the given names; JSON always numbers from 0. */
 export function replayAnswer(
   replayed: Replayed,
   source: string,
-  first = 0,
+  given: Names,
   warnings: readonly string[] = [],
 ): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
-  const names = namesFor(replayed.model, { first });
-  const notesFrom = (from: number) => [
-    ...uncountedNote(replayed, from),
-    ...illFormedWords(replayed.illFormed ?? [], from),
+  const names = namesFor(replayed.model, given);
+  const notesWith = (shown: Names) => [
+    ...uncountedNote(replayed, shown),
+    ...illFormedWords(replayed.illFormed ?? [], shown),
   ];
   const suggestions = (replayed.suggestions ?? []).map((it) => SUGGESTIONS[it]);
   const notes = [
     ...extraRoundsNote(replayed),
-    ...notesFrom(0),
+    ...notesWith(DEFAULT_NAMES),
     ...readingWords(replayed),
     ...suggestions,
     ...codeWarnings(replayed),
   ];
-  const notation = quotedExecution(outcome.execution, first);
+  const notation = quotedNamed(outcome.execution, names);
   const where = `in execution ${notation}${coinText(replayed)}`;
   const holds = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
   const conclusion = [holds, ...codeWarnings(replayed)].join(' ');
@@ -254,7 +254,7 @@ export function replayAnswer(
         ...suggestions,
         ...warnings,
         ...codeWarnings(replayed),
-      ]) + notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
+      ]) + notesText([...extraRoundsNote(replayed), ...notesWith(names)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
@@ -270,8 +270,8 @@ function failure(source: string, code: Diagnostic['code'], message: string): Fin
 }
 
 /** Points out a result of `decide` that was ignored, such as a change to an earlier decision. */
-function uncountedNote({ uncounted, model }: Pick<Replayed, 'uncounted' | 'model'>, first = 0) {
-  return uncounted === undefined ? [] : [explainUncounted(uncounted, first, valueNamesOf(model))];
+function uncountedNote({ uncounted, model }: Pick<Replayed, 'uncounted' | 'model'>, names: Names) {
+  return uncounted === undefined ? [] : [uncountedText(uncounted, namesFor(model, names))];
 }
 
 function sentLine({ model, messages = 0 }: Replayed): string {

@@ -1,6 +1,6 @@
 import type { Model } from '../../../../kernel/model/model.js';
 import { failuresName, isCleanCrash } from '../../../../model/failures/adversary.js';
-import { briefExecution } from '../../../../model/notation/notation.js';
+import { truncatedNotation } from '../../../../model/notation/notation.js';
 import type { Style } from '../../../../report/style.js';
 import { columns } from '../../../../report/table.js';
 import { grouped, groupedCount } from '../../../../support/text/count.js';
@@ -38,7 +38,7 @@ function reachText(it: Reachability, names: Names): string {
   if (it.status !== 'reached')
     return it.status === 'never' ? 'never reached' : 'not reached in the executions tried';
   const coin = it.coin === undefined ? '' : ` with coin ${it.coin}`;
-  return `reached in ${briefExecution(it.execution, names.first)}${coin}`;
+  return `reached in ${truncatedNotation(it.execution, names)}${coin}`;
 }
 
 /** Paragraphs on how early a proven algorithm decides, and an example execution. */

@@ -4,7 +4,7 @@ import type { Model } from '../../../../kernel/model/model.js';
 import { byzantineIn } from '../../../../model/failures/adversary.js';
 import { lossAt, type SentMessage } from '../../../../model/failures/delivery.js';
 import { isFault } from '../../../../model/failures/omissions.js';
-import { briefExecution } from '../../../../model/notation/notation.js';
+import { truncatedNotation } from '../../../../model/notation/notation.js';
 import { namesFor } from '../../../../model/problem/describe.js';
 import type { Style } from '../../../../report/style.js';
 import { type Cell, columns } from '../../../../report/table.js';
@@ -76,7 +76,7 @@ function renderExecution(
   const byzantineSends = describeByzantineSends(execution, sent, names).map(
     (line) => `  ${line}\n`,
   );
-  const all = [`  ${briefExecution(execution, names.first)}\n`, ...parts, byzantineSends.join('')];
+  const all = [`  ${truncatedNotation(execution, names)}\n`, ...parts, byzantineSends.join('')];
   return all.filter((it) => it !== '').join('\n');
 }
 

@@ -1,6 +1,7 @@
 import { isFailureFree } from '../../../../model/failures/omissions.js';
 import type { Diagnostic } from '../../../../support/input/diagnostic.js';
-import { diagnoseNumbered } from '../../algorithm/diagnose.js';
+import { DEFAULT_NAMES, type Names } from '../../../../support/text/names.js';
+import { diagnoseNamed } from '../../algorithm/diagnose.js';
 import type { AlgorithmFault, ThrownFault } from '../../algorithm/fault.js';
 import { type RunSetting, settingOf } from '../../algorithm/setting.js';
 import { OWN_MESSAGE } from './forgeries.js';
@@ -18,9 +19,9 @@ export function faultDiagnostic(
   asked: Partial<RunSetting>,
   directory: string,
   reproduceCommand: (reproduction: Reproduction) => string,
-  first = 0,
+  names: Names = DEFAULT_NAMES,
 ): Diagnostic {
-  const diagnostic = diagnoseNumbered(fault, first);
+  const diagnostic = diagnoseNamed(fault, names);
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
   const setting = settingOf(asked, { model, coin });

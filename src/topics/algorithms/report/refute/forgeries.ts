@@ -5,8 +5,8 @@ import { groupBy } from '../../../../support/collections/groups.js';
 import { grouped, groupedCount, plural } from '../../../../support/text/count.js';
 import { visible } from '../../../../support/text/escape.js';
 import { list } from '../../../../support/text/list.js';
-import type { Names } from '../../../../support/text/names.js';
-import { diagnoseNumbered } from '../../algorithm/diagnose.js';
+import { type Names, processName } from '../../../../support/text/names.js';
+import { diagnoseNamed } from '../../algorithm/diagnose.js';
 import { brokenProperty, violationClause } from '../../analyses/explanation.js';
 import type { MalformedAttack } from '../../analyses/stages/follow-up-results.js';
 import type { IllFormedMessage } from '../../engine/adversary/byzantine/ill-formed.js';
@@ -92,8 +92,7 @@ export function uncoveredWords(
 export function malformedText(attack: MalformedAttack, names: Names): string {
   const heading =
     'Note: the algorithm does not cope with malformed messages, which the proof excludes.';
-  if ('fault' in attack)
-    return `${heading}\n${diagnoseNumbered(attack.fault, names.first ?? 0).message}.`;
+  if ('fault' in attack) return `${heading}\n${diagnoseNamed(attack.fault, names).message}.`;
   const { counterexample, sent } = attack;
   return [
     heading,
@@ -136,16 +135,14 @@ export const SUGGESTED_OPTIONS: Readonly<Partial<Record<OptionSuggestion, readon
   sender: ['--problem', 'broadcast'],
 };
 
-/**
- * The warnings of `run` about ill-formed Byzantine messages in the execution that the user gave.
- * Processes count from `first`.
- */
-export function illFormedWords(all: readonly IllFormedMessage[], first = 0): readonly string[] {
+/** The warnings of `run` about ill-formed Byzantine messages in the user's execution. */
+export function illFormedWords(all: readonly IllFormedMessage[], names: Names): readonly string[] {
   return all.slice(0, LIMITS.warnings).map(({ process, round, text, expected }) => {
     const usual = expected === '' ? 'send nothing' : `send ${expected}`;
     return (
-      `Warning: p${process + first}'s round-${round} message ${visible(text)} does not look ` +
-      `well-formed, so the algorithm may misread it. In that round, correct processes ${usual}.`
+      `Warning: ${processName(names, process)}'s round-${round} message ${visible(text)} ` +
+      'does not look well-formed, so the algorithm may misread it. ' +
+      `In that round, correct processes ${usual}.`
     );
   });
 }

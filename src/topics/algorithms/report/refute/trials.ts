@@ -1,6 +1,6 @@
 import type { Figure, Item } from '../../../../draw/layout/figure.js';
 import { line, text } from '../../../../draw/layout/items.js';
-import { briefExecution } from '../../../../model/notation/notation.js';
+import { truncatedNotation } from '../../../../model/notation/notation.js';
 import { grouped, groupedCount } from '../../../../support/text/count.js';
 import type { Names } from '../../../../support/text/names.js';
 import type { ChainTrials, Trials } from '../../analyses/stages/follow-up-results.js';
@@ -25,7 +25,7 @@ export function chainTrialsWords(trials: ChainTrials, names: Names): readonly st
   const bound = `1/(L+1) = 1/${along.length} (${percent(1 / along.length)})`;
   return [
     `The worst of the chain's ${grouped(along.length)} executions is ` +
-      `${briefExecution(worst.execution, names.first)}.`,
+      `${truncatedNotation(worst.execution, names)}.`,
     `In that execution, ${trialsText(trials)}.`,
     `Every algorithm fails in one of these executions with probability at least ${bound}.`,
   ];

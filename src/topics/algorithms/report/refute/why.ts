@@ -6,12 +6,12 @@
 
 import { byzantineIn } from '../../../../model/failures/adversary.js';
 import { faultyIn, isFailureFree } from '../../../../model/failures/omissions.js';
-import { briefExecution, formatExecution } from '../../../../model/notation/notation.js';
+import { formatExecution, truncatedNotation } from '../../../../model/notation/notation.js';
 import type { Style } from '../../../../report/style.js';
 import { columns } from '../../../../report/table.js';
 import { abbreviated, count, grouped, groupedCount } from '../../../../support/text/count.js';
 import { type Names, processName } from '../../../../support/text/names.js';
-import { valueText } from '../../algorithm/decided-value.js';
+import { decisionText } from '../../algorithm/decided-value.js';
 import type { Outcome } from '../../algorithm/outcome.js';
 import { type Counterexample, correctProcesses } from '../../algorithm/property.js';
 import { explainRefutation } from '../../analyses/explanation.js';
@@ -82,7 +82,7 @@ function plainRunsText({ plainRuns }: Proven): string {
 function counterexampleParagraphs(refuted: Refuted, names: Names): readonly string[] {
   const { found, counterexample } = refuted;
   const tipping = found.method === 'proof' ? found.tipping : undefined;
-  const first = briefExecution(counterexample.execution, names.first);
+  const first = truncatedNotation(counterexample.execution, names);
   return [
     ['How it was found:', ...explainRefutation(refuted, names)].join('\n'),
     ...(tipping === undefined ? [] : [renderLink(tipping, counterexample, names).trimEnd()]),
@@ -99,9 +99,9 @@ function renderLink(
   const row = (side: string, outcome: Outcome): readonly string[] => {
     const decisions = correctProcesses(outcome)
       .slice(0, 8)
-      .map((p) => `${processName(names, p)}:${valueText(outcome.decisions[p]?.value, '-')}`);
+      .map((p) => `${processName(names, p)}:${decisionText(outcome.decisions[p]?.value, names)}`);
     const mark = outcome.execution === execution ? '← violation' : '';
-    return [side, briefExecution(outcome.execution, names.first), decisions.join(' '), mark];
+    return [side, truncatedNotation(outcome.execution, names), decisions.join(' '), mark];
   };
   return columns([row('before', before), row('after', after)]);
 }
