@@ -46,7 +46,7 @@ const GUESSED =
 function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
   return verdict.kind === 'accepted'
     ? { tone: 'good', words: capitalize(traceConclusion(verdict)[0]!) }
-    : { tone: 'bad', words: `Rejected: ${verdict.diagnostic.message}.` };
+    : { tone: 'bad', words: `Line ${verdict.diagnostic.at?.line}: ${verdict.diagnostic.message}` };
 }
 
 /**
