@@ -8,7 +8,7 @@ import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { faultyIn } from '../../model/failures/omissions.js';
 import { explainExecutionFault } from '../../model/notation/explain-execution.js';
 import { textReader } from '../../proof/read/plain-chain.js';
-import type { ChainHeader, StepConsumer } from '../../proof/read/step.js';
+import type { ChainHeader, StepConsumer, Unreadable } from '../../proof/read/step.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
 import { suppliedModel } from '../../proof/requirements/requirements.js';
 import type { Step } from '../../similarity/chain/chain.js';
@@ -26,6 +26,10 @@ export interface Draft {
   readonly steps: readonly DraftStep[];
   /** Whether the text has definitions or variables, so that `steps` is not its chain. */
   readonly hasStatements: boolean;
+  /** The first line that cannot be read, or whose execution the model does not allow. */
+  readonly brokenLine: number | undefined;
+  /** Whether the page has checked the whole text, and found no error. */
+  readonly isErrorFree: boolean;
 }
 
 export interface DraftStep extends Step {
@@ -41,12 +45,20 @@ export function readDraft(
 ): Draft | undefined {
   const steps: DraftStep[] = [];
   let hasStatements = false;
+  let brokenLine: number | undefined;
+  const skip = ({ isStatement, startsPiece, diagnostic }: Unreadable): void => {
+    if (isStatement) hasStatements = true;
+    else if (!startsPiece) brokenLine ??= diagnostic.at?.line;
+  };
   const start = ({ model }: ChainHeader): StepConsumer & { readonly model: Model } => ({
     model,
     labels: 'none',
     take(step) {
-      if (step.kind === 'invalid') hasStatements ||= step.isStatement === true;
-      else if (step.sign !== '=' && !new PackedExecution(model).load(step.execution)) {
+      if (step.kind === 'invalid') {
+        skip(step);
+      } else if (new PackedExecution(model).load(step.execution)) {
+        brokenLine ??= step.at.line;
+      } else if (step.sign !== '=') {
         const { execution, witness, gap } = step;
         const at = gap?.isEllipsis ? gap.end : step.locate([]);
         steps.push({ execution, witness, at, isGap: gap !== undefined });
@@ -58,7 +70,8 @@ export function readDraft(
   const reader = textReader(reading, { supplied: suppliedModel({ requirements }), start });
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();
   const model = reader.consumer?.model;
-  return model && { model, first: reading.first, steps, hasStatements };
+  if (model === undefined) return undefined;
+  return { model, first: reading.first, steps, hasStatements, brokenLine, isErrorFree: false };
 }
 
 /** The last step of a plain chain whose ends do not prove the bound yet. */

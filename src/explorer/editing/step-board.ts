@@ -21,7 +21,7 @@ export function promptFor(
   const { model, first, steps } = draft;
   const { execution, witness, isGap } = step;
   const isGoal = areOppositeEnds(model, steps[0]!.execution, execution);
-  const next = isGoal ? goalText(decisionAt(draft, step)) : TAP;
+  const next = isGoal ? goalText(draft, step) : TAP;
   if (before === undefined || isGap) return { words: next };
   const holds = (p?: number): boolean => isLink(model, before, execution, p);
   if (!holds())
@@ -35,13 +35,20 @@ export function promptFor(
   return { words: `p${witness + first} ${result}`, isMarked: true };
 }
 
-function goalText(decision: ForcedDecision | undefined): string {
+function goalText(draft: Draft, step: DraftStep): string {
+  const decision = decisionAt(draft, step);
   if (decision?.required === undefined)
     return 'This execution is the goal, but a link before it is missing or invalid.';
+  if (!mayConclude(draft, step)) return 'This execution is the goal.';
   return (
     `This execution is the goal: the chain forces the decision ${decision.value}, but validity ` +
     `requires ${decision.required}, which is a contradiction.`
   );
+}
+
+/** A draft skips what it cannot read, so only the check of the whole text can confirm a proof. */
+function mayConclude({ isErrorFree, steps }: Draft, step: DraftStep): boolean {
+  return isErrorFree && step === steps.at(-1);
 }
 
 /** The decision that validity and the valid links up to a step force in it. */
@@ -57,7 +64,9 @@ function decisionAt({ model, steps }: Draft, step: DraftStep): ForcedDecision | 
 export function tappableBoard(draft: Draft, step: DraftStep, before: Execution | undefined): Board {
   const { model, first } = draft;
   const { execution } = step;
-  const { value = '?', required } = decisionAt(draft, step) ?? {};
+  const decision = decisionAt(draft, step);
+  const isWithheld = decision?.required !== undefined && !mayConclude(draft, step);
+  const { value = '?', required } = (isWithheld ? undefined : decision) ?? {};
   const comparison = compare(model, before ?? execution, execution);
   const decisions = execution.inputs.map(() => `${value}`);
   const processes = comparison.processes.filter((it) => !comparison.second.pattern.isFaulty(it));
@@ -65,6 +74,13 @@ export function tappableBoard(draft: Draft, step: DraftStep, before: Execution |
   const plain: Board = { comparison, names: { first }, marks: 'none', decisions, wrong };
   const handles = [...comparison.processes.map(input), ...boardMessages(plain)];
   return { ...plain, handles, marks: before ? 'step' : 'none' };
+}
+
+/** An execution without handles or decisions. */
+export function stillBoard({ model, first }: Draft, { execution }: DraftStep): Board {
+  const comparison = compare(model, execution, execution);
+  const decisions = execution.inputs.map(() => '?');
+  return { comparison, names: { first }, marks: 'none', decisions };
 }
 
 /** Points to the handle whose tap achieves the next goal, if the goals continue from this step. */

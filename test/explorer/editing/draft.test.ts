@@ -45,10 +45,34 @@ test.each([
   ['00\n~p1 10\n~p0 11', '0', 'contradiction'],
   ['00\n~p0 10\n~p0 11', '1', 'missing or invalid'],
 ])('at the goal of %j, the board shows the decision %s', (chain, value, words) => {
-  const draft = readDraft(`sameview/chain 1\nn=2 f=0\n${chain}`, {})!;
+  const draft = { ...readDraft(`sameview/chain 1\nn=2 f=0\n${chain}`, {})!, isErrorFree: true };
   const [, before, goal] = draft.steps;
   const { decisions, wrong } = tappableBoard(draft, goal!, undefined);
   expect(decisions).toEqual([value, value]);
   expect(wrong?.demanded).toBe(value === '0' ? '1' : undefined);
   expect(promptFor(draft, goal!, before!.execution).words).toContain(words);
+});
+
+test.each([
+  ['has not passed its check', '', false],
+  ['goes on after the goal', '\n~p0 10', true],
+])('the board draws no conclusion from a text that %s', (_, rest, isErrorFree) => {
+  const text = `sameview/chain 1\nn=2 f=0\n00\n~p1 10\n~p0 11${rest}`;
+  const draft = { ...readDraft(text, {})!, isErrorFree };
+  const [, before, goal] = draft.steps;
+  expect(tappableBoard(draft, goal!, undefined)).toMatchObject({
+    decisions: ['?', '?'],
+    wrong: undefined,
+  });
+  expect(promptFor(draft, goal!, before!.execution).words).toMatch(/is the goal\.$/);
+});
+
+test.each([
+  ['~p1 000 p0@@1', 4],
+  ['~p1 000 p0@1 p1@1', 4],
+  ['= 100', 4],
+  ['~p0 100', undefined],
+])('with the line %j, the first line without an execution is %s', (line, broken) => {
+  const draft = readDraft(`sameview/chain 1\nn=3 f=1\n000\n${line}\n~ 111`, {})!;
+  expect(draft.brokenLine).toBe(broken);
 });

@@ -11,11 +11,18 @@ import {
   type Draft,
   type DraftStep,
   failuresLeft,
+  openEndOf,
   readDraft,
 } from '../../editing/draft.js';
 import { instanceAt } from '../../editing/instance.js';
 import { goalOf } from '../../editing/status.js';
-import { goalCue, promptFor, tappableBoard, withStep } from '../../editing/step-board.js';
+import {
+  goalCue,
+  promptFor,
+  stillBoard,
+  tappableBoard,
+  withStep,
+} from '../../editing/step-board.js';
 import type { Editor } from '../../editor/editor.js';
 import { type Child, fill, h, set } from '../dom.js';
 import type { BoardView } from '../widgets/board-view.js';
@@ -24,6 +31,9 @@ import { GoalsPanel } from './goals-panel.js';
 
 /** The maximum number of processes, and of rounds, whose messages a finger can tell apart. */
 const MAX_SIZE = 8;
+
+/** The maximum number of characters that are quoted from a line with an error. */
+const MAX_QUOTED = 80;
 
 /** The sign of a step and its witness, in the plain notation. */
 const SIGN = /^[~≈](p\d+)?(?=\s)/;
@@ -95,6 +105,7 @@ export class ChainBuilder {
     if (draft && Math.max(draft.model.n, draft.model.rounds) > MAX_SIZE) this.#disable(TOO_LARGE);
     else if (draft?.hasStatements) void this.#showInstance(options as ChainOptions);
     else if (!draft?.steps[0]) this.#disable(typeof options === 'string' ? options : NO_START);
+    else if (draft.brokenLine !== undefined) this.#showBrokenLine(draft, draft.brokenLine);
     // With the cursor in the header, the index is -1, and the chain is continued at its end.
     else
       this.#showStep(
@@ -103,10 +114,16 @@ export class ChainBuilder {
       );
   }
 
-  /** Takes the position of the text's first error. */
+  /** Takes the result of checking the whole text: the position of its first error, if it has one. */
   showFault(at: Position | undefined): void {
     this.#fault = at && { variables: {}, ...at };
-    if (this.draft?.hasStatements) this.show(this.#options);
+    const { draft } = this;
+    if (draft === undefined) return;
+    this.draft = { ...draft, isErrorFree: at === undefined };
+
+    // Any other board stays as it is under the pointer.
+    const showsFinishedEnd = this.#step === draft.steps.at(-1) && !openEndOf(draft);
+    if (draft.hasStatements || showsFinishedEnd) this.show(this.#options);
   }
 
   /**
@@ -138,11 +155,26 @@ export class ChainBuilder {
     if (shown) this.#draw(shown.board, [shown.fact]);
   }
 
-  #draw(board: Board, facts: readonly (readonly string[])[]): void {
+  /** Quotes a line that gives no execution, and shows the execution from which it continues. */
+  #showBrokenLine(draft: Draft, line: number): void {
+    const text = this.editor.text.split('\n')[line - 1] ?? '';
+    const facts = [[`Line ${line}`, text.trim().slice(0, MAX_QUOTED)]];
+    const before = draft.steps.findLast(({ at }) => at.line <= line);
+    const words = `Fix the error on line ${line} to continue.`;
+    this.#disable(before ? `${words} The diagram shows line ${before.at.line}.` : words);
+    if (before) this.#draw(stillBoard(draft, before), facts);
+    else this.#showFacts(facts);
+  }
+
+  #showFacts(facts: readonly (readonly string[])[]): void {
     fill(
       this.#facts,
       facts.map(([name, it]) => h('div', {}, h('dt', {}, name), h('dd', {}, it))),
     );
+  }
+
+  #draw(board: Board, facts: readonly (readonly string[])[]): void {
+    this.#showFacts(facts);
     const { width, height } = minimumSize(board);
     set(this.#view.element, 'hidden', false);
     this.#view.element.style.cssText = `min-width: ${width}em; height: ${height}em`;

@@ -238,3 +238,21 @@ test('a false statement gets a page, whose editor finds a fix on request', async
   await visit.click('Undo');
   await hasStatus(visit, 'Rejected');
 });
+
+test('the board of a finished chain shows a syntax error instead of the contradiction', async () => {
+  const { stdout: chain } = await sameview('generate -n 3 -f 1');
+  const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
+  const boardAfter = async (text: string, status: string): Promise<string> => {
+    await visit.page.locator('.cm-content').focus();
+    await visit.press('Control+a', 'Delete');
+    await visit.page.keyboard.insertText(text);
+    await visit.page.locator('.answer .verdict', { hasText: status }).waitFor();
+    return visit.text('.builder');
+  };
+
+  // The lines before and after this one form a link too.
+  const broken = await boardAfter(chain.replace('100 p0@1 ', '100 p0@@1 '), 'Invalid');
+  expect(broken).toContain('Line 7~p1 100 p0@@1');
+  expect(broken).not.toContain('contradiction');
+  expect(await boardAfter(chain, 'Accepted')).toContain('which is a contradiction');
+});
