@@ -62,8 +62,7 @@ function writtenChain({ model, executions, witnesses, gaps, ownNames }: GivenCha
         paths!.between(all[i]!, execution),
       );
     // A file may name no witness, or a process that does not exist. A `Step` need not have one.
-    const written = witnesses[i + 1] ?? -1;
-    const witness = (written >= 0 && written < model.n ? written : undefined) as number;
+    const witness = (witnesses[i + 1] ?? undefined) as number;
     return { kind: 'link', changes: changesBetween(all[i]!, execution), witness };
   });
   const derivation = groupSteps(all[0]!, steps);

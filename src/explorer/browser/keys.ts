@@ -1,7 +1,7 @@
 import { isShown } from './dom.js';
 
 /** What each key does; `ShiftArrowLeft` is the left arrow with Shift. */
-export type Keys = Readonly<Record<string, () => void>>;
+export type Keys = Readonly<Record<string, (event: KeyboardEvent) => void>>;
 
 /** A listener for these keys. It ignores browser shortcuts and events that are already handled. */
 export function onKeys(keys: Keys): (event: KeyboardEvent) => void {
@@ -11,7 +11,7 @@ export function onKeys(keys: Keys): (event: KeyboardEvent) => void {
     if (act === undefined || defaultPrevented || altKey || ctrlKey || metaKey) return;
     // A section is focused so that the arrow keys can scroll it, so keep the default action.
     if ((target as Element).localName !== 'section') event.preventDefault();
-    act();
+    act(event);
   };
 }
 

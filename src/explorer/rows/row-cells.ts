@@ -113,7 +113,9 @@ function rowViewport(
       ...('to' in action ? [action.to] : []),
     ];
   });
-  const pinned = [viewer, ...named, ...signs.map((it) => it.witness)].flatMap((it) => it ?? []);
+  const pinned = [viewer, ...named, ...signs.map((it) => it.witness)].flatMap((it) =>
+    it !== undefined && ends.processes.includes(it) ? it : [],
+  );
   return viewportOf(ends, { ...zoom, ...changedRounds(steps, zoom.rounds), pinned });
 }
 

@@ -81,7 +81,8 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
   const slots = cells.map((cell, i) =>
     i === 0 ? 0 : (button ?? slotWidth([cell], signs)) + 2.5 * air,
   );
-  const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, slots[i]!));
+  // A button may be taller than the diagrams, so it leaves no room below it.
+  const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, button ? 0 : slots[i]!));
   const bottom = Math.max(...columns.map(({ body }) => body.height));
   const pitch = Math.min(...columns.slice(1).map(({ body }, i) => slots[i + 1]! + body.width));
   const steps = cells.map(({ step }, i) =>

@@ -18,7 +18,7 @@ export function headingsOf(
   const moves = once(() => movesOf(subject, whole, names));
   const plan = once(() => runToEnd(shownPlan(subject)));
   return (level) => {
-    const title = titleOf(level, names);
+    const title = titleOf(level, subject);
     if (level.isLink || level.parent === undefined) return title;
     const { action } = level;
     if (action.kind === 'input') {

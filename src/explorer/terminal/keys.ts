@@ -74,7 +74,7 @@ function nextProcess({ level, process }: TerminalState, direction: 1 | -1): numb
     (level.isLink ? compare(model, level.first, level.last).witnesses[0] : undefined);
   const order = [
     undefined,
-    ...Array.from({ length: model.n }, (_, i) => ((witness ?? 0) + i) % model.n),
+    ...Array.from({ length: model.n }, (_, i) => (Math.max(0, witness ?? 0) + i) % model.n),
   ];
   return order.at((order.indexOf(process) + direction) % order.length);
 }

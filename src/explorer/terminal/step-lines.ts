@@ -93,10 +93,10 @@ function diagramLines(
 /** With an extra round, any witness will do, because the proof names none for that model. */
 function relationOf(
   { hasExtraRound }: TerminalState,
-  { level, fault, witness, comparison: { witnesses } }: ShownStep,
+  { level, fault, claimedWitness, comparison: { witnesses } }: ShownStep,
 ): PlannedStep['relation'] {
   if (!level.isLink) return fault ? undefined : { kind: 'connected', witness: undefined };
-  const named = hasExtraRound ? witnesses[0] : witness;
+  const named = hasExtraRound ? witnesses[0] : claimedWitness;
   return { kind: witnesses.some((p) => p === named) ? 'similar' : 'different', witness: named };
 }
 
@@ -109,13 +109,14 @@ function reasonLines(
   const passages = [stepClaim(shown), ...stepReasons(shown)].map((it) => it.text);
   const own = prose(passages.filter(Boolean).join(' '), width);
   if (rejection && level.to === wholeOf(level).to) {
-    const { place, code, link, message, hint, fix } = rejection;
+    const { place, code, link, message, excerpt, hint, fix } = rejection;
     // The words for an invalid link end with its hint.
     const isHintShown = shown.hint !== undefined;
     const details = link === undefined ? `: ${message}` : '';
     return [
       ...(level.links === 0n ? [] : own),
       ...prose(`${place}: ${code}${details}`, width, 'bad'),
+      ...(excerpt?.split('\n') ?? []).map((text) => ({ text })),
       ...(hint && !isHintShown ? prose(`hint: ${hint}`, width) : []),
       ...fixLines(fix).map((text) => ({ text })),
     ];
@@ -141,14 +142,15 @@ function longerLines(
   return prose(sentences.join(' '), width, 'warning');
 }
 
-function standings({ comparison, names, level }: ShownStep): readonly string[] {
+function standings({ comparison, names, level, fault }: ShownStep): readonly string[] {
+  const witnesses = fault ? 'possible witness' : 'witness';
   const who = (test: (compared: ProcessComparison) => unknown): string => {
     const processes = comparison.comparisons.filter(test).map((it) => it.process);
     return processRanges(processes, names).join(' ') || 'none';
   };
   return [
     `notices: ${who((it) => it.difference)}`,
-    ...(level.isLink ? [`witness: ${who((it) => it.witness)}`] : []),
+    ...(level.isLink ? [`${witnesses}: ${who((it) => it.witness)}`] : []),
     `faulty${level.isLink ? '' : ' at the ends'}: ${who((it) => it.faulty)}`,
   ];
 }

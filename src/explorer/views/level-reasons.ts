@@ -1,3 +1,5 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { formatNumbered } from '../../model/notation/notation.js';
 import type { ProofLevel } from '../../proof/levels/level.js';
 import { levelPlan, levelTitle } from '../../proof/levels/level-words.js';
 import type { Comparison } from '../../similarity/link/comparison.js';
@@ -5,10 +7,18 @@ import type { LinkReason } from '../../similarity/link/link-reason.js';
 import { propagationSentences } from '../../similarity/link/reason-sentences.js';
 import { grouped } from '../../support/text/count.js';
 import { processNames } from '../../support/text/list.js';
-import { type Names, processName } from '../../support/text/names.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../support/text/names.js';
+import { rejectionOf } from '../embedded-chain.js';
+import type { ChainSubject } from '../subject/subject.js';
 
 /** A level's title: the author's names for its ends if both have one, or else what it changes. */
-export function titleOf(level: ProofLevel, names: Names): string {
+export function titleOf(level: ProofLevel, subject: ChainSubject): string {
+  const names = subject.names ?? DEFAULT_NAMES;
+  const nameOf = (execution: Execution): string =>
+    level.nameOf(execution) ?? formatNumbered(execution, names.first ?? 0);
+  if (level.links === 0n) return nameOf(level.first);
+  if (rejectionOf(subject)?.isGap) return `${nameOf(level.first)} ≈ ${nameOf(level.last)}`;
+
   const ends = level.chain.ownNames ? [level.first, level.last].map((it) => level.nameOf(it)) : [];
   if (ends[0] && ends[1]) return ends.join(level.isLink ? ' ~ ' : ' ≈ ');
   return levelTitle(level, names);

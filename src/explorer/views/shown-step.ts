@@ -24,6 +24,12 @@ export interface ShownStep {
   readonly hint: string | undefined;
   readonly status: LevelStatus | undefined;
   readonly names: Names;
+  /**
+   * The witness that the chain names for a link, even if there is no such process. If the chain
+   * leaves the choice open, it is the first process that qualifies.
+   */
+  readonly claimedWitness: number | undefined;
+  /** That witness, if it is a process of the model. */
   readonly witness: number | undefined;
   /** What an algorithm decides in both executions, if that is known. */
   readonly decisions: { readonly before: Decisions; readonly after: Decisions } | undefined;
@@ -43,6 +49,8 @@ export function shownStep(
     : compare(level.chain.model, before.execution, after.execution);
   const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
   const fault = faultIn(level, subject);
+  const claimedWitness =
+    level.links === 1n ? (after.witness ?? comparison.witnesses[0]) : undefined;
   return {
     level,
     before,
@@ -53,7 +61,8 @@ export function shownStep(
     fault,
     hint: fault && level.isLink ? hintSentence(rejectionOf(subject)?.hint) : undefined,
     status: statusOf(level, subject),
-    witness: level.isLink ? (after.witness ?? comparison.witnesses[0]) : undefined,
+    claimedWitness,
+    witness: comparison.processes.find((process) => process === claimedWitness),
     decisions: tipping?.link === String(after.index) ? tipping : undefined,
   };
 }

@@ -13,7 +13,7 @@ import { endText } from './spread.js';
 
 /** One or more sentences. An `argument` may have terms of the glossary. */
 export interface Passage {
-  readonly kind: 'plain' | 'argument' | 'verdict' | 'fault' | 'hint' | 'filled';
+  readonly kind: 'plain' | 'argument' | 'verdict' | 'fault' | 'excerpt' | 'hint' | 'filled';
   readonly heading?: string;
   readonly text: string;
 }
@@ -57,11 +57,12 @@ export function rejectionPassages(
   rejection: PageRejection,
   shown: ShownStep,
 ): readonly [Passage, ...Passage[]] {
-  const { summary, message, reason = message, hint } = rejection;
+  const { summary, message, reason = message, excerpt, hint } = rejection;
   return [
     { kind: 'verdict', text: rejectionSentence(rejection) },
     // Without a summary, only the message says which execution or instance is wrong.
     faulty(reasonSentence(summary === undefined ? message : reason)),
+    ...(excerpt === undefined ? [] : [{ kind: 'excerpt', text: excerpt } as const]),
     ...hinting(hintSentence(hint)),
     lastStep(shown),
   ];

@@ -16,7 +16,7 @@ const CHAIN_KEYS: readonly KeyRow[] = [
   ['/', 'jump to a link number, α^2 or 50%'],
   ['w', 'show the witness’s view'],
   ['v', 'switch between the executions and one process’s view'],
-  ['p', 'presentation mode'],
+  ['p', 'presentation mode, in which PageDown and PageUp follow the tour'],
 ];
 
 const RUN_KEYS: readonly KeyRow[] = [
@@ -47,6 +47,10 @@ const CHAIN_NOTES = [
   NOTATION_NOTE,
 ];
 
+const SCROLLING_NOTE =
+  'If a stop is taller than the window, ↓, PageDown, space and End first scroll to its end, and ' +
+  '↑, PageUp and Home to its start.';
+
 const KEYS = { chain: CHAIN_KEYS, run: RUN_KEYS, lesson: LESSON_KEYS } as const;
 
 /** The pages that have their own keyboard shortcuts. */
@@ -66,6 +70,7 @@ function openHelp(page: HelpPage): void {
     ...(page === 'chain' ? [h('h2', {}, 'Reading the proof'), ...each('p', CHAIN_NOTES)] : []),
     h('h2', {}, 'Keyboard shortcuts'),
     h('dl', {}, [...KEYS[page], ...ON_EVERY_PAGE].map(keyRow)),
+    ...(page === 'chain' ? [h('p', { class: 'minor' }, SCROLLING_NOTE)] : []),
     h('p', { class: 'minor' }, 'The URL always records your position.'),
     textButton('Close', () => dialog.close()),
   );

@@ -30,6 +30,7 @@ function spaced([first, ...others]: readonly Child[]): Child {
 
 function elementOf({ kind, heading = '', text }: Passage): Child {
   if (kind === 'argument') return paragraph(heading, text);
+  if (kind === 'excerpt') return h('code', { class: kind }, text);
   if (kind === 'verdict') return h('strong', { class: 'fault' }, text);
   return kind === 'plain' ? label(text) : h('span', { class: kind }, label(text));
 }

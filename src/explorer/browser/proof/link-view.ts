@@ -88,9 +88,10 @@ export class LinkView {
 
   /** Both diagrams as one figure to download. Call `show` first. */
   figure(): Figure {
-    const { before, after, names } = this.#link;
-    const cells = this.#cells(this.#viewport());
-    const summaries = [before, after].map(({ execution }) => executionSummary(execution, names));
+    const { level, before, after, names } = this.#link;
+    const steps = level.links === 0n ? [before] : [before, after];
+    const cells = this.#cells(this.#viewport()).slice(0, steps.length);
+    const summaries = steps.map(({ execution }) => executionSummary(execution, names));
     const both = picture(cells.map((it) => it.name).join(' and '), summaries.join(' and '), cells);
     return layOutPicture(both, { size: 'full', width: 1400 });
   }
@@ -159,7 +160,9 @@ export class LinkView {
   }
 
   #cells(viewport: Viewport): readonly PictureCell[] {
-    const { before, after, comparison, reason, process, witness, decisions, names } = this.#link;
+    const { before, after, comparison, process, witness, decisions, names } = this.#link;
+    // A single execution is compared with nothing.
+    const reason = this.#link.level.links === 0n ? undefined : this.#link.reason;
     const defaults = defaultMessages(comparison.model.n);
     const messages = this.#allMessages.checked ? 'all' : defaults;
     set(this.#messages, 'hidden', defaults === 'all');
@@ -204,8 +207,8 @@ export class LinkView {
   }
 
   #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison } = this.#link;
-    const witness = this.#link.witness ?? comparison.witnesses[0];
+    const { comparison, claimedWitness } = this.#link;
+    const witness = claimedWitness ?? comparison.witnesses[0];
     const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
     return { kind: isSimilar ? 'similar' : 'different', witness };
   }

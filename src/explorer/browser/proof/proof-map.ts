@@ -105,7 +105,7 @@ export class ProofMap {
 
   /** `offset` is the number of levels by which the row lies below the current one. */
   #row(level: ProofLevel, offset: number): HTMLElement {
-    const { names, subject, moves, go } = this.page;
+    const { subject, moves, go } = this.page;
     const statusText = (it: ProofLevel): string | undefined => {
       const found = statusOf(it, subject);
       return found === 'invalid' && !it.isLink ? `(link ${it.to} is invalid)` : found;
@@ -113,7 +113,7 @@ export class ProofMap {
     const own = statusText(level);
     const status = level.parent && statusText(level.parent) === own ? undefined : own;
     const content = [
-      h('span', {}, label(titleOf(level, names)), status && h('small', {}, ` ${status}`)),
+      h('span', {}, label(titleOf(level, subject)), status && h('small', {}, ` ${status}`)),
       moves ? this.#tokens(textbookCrashes(level)) : this.#tokensOf(faultyAtOnce(level)),
     ];
     const [from, to] = level.parent ? litSpan(level.parent) : [0, 1];
@@ -130,7 +130,7 @@ export class ProofMap {
 
   /** The level and its neighbours. The whole chain shows an algorithm's decisions instead. */
   #segments(level: ProofLevel): Child {
-    const { names, subject, chain, go } = this.page;
+    const { subject, chain, go } = this.page;
     const { parent } = level;
     const algorithm = refutedIn(subject);
     if (!parent) return algorithm ? decisionStrips(algorithm, chain) : h('i', { class: 'lit' });
@@ -144,7 +144,7 @@ export class ProofMap {
         class: isLit && 'lit',
         'data-status': subject.kind === 'given' && statusOf(part(), subject),
         onclick: () => go({ level: part() }),
-        onpointerenter: () => set(segment, 'title', titleOf(part(), names)),
+        onpointerenter: () => set(segment, 'title', titleOf(part(), subject)),
       });
       return segment;
     });

@@ -50,6 +50,5 @@ export class TourControls {
     const stop = this.#targets[by];
     if (this.tour[stop] === undefined) return;
     this.page.go({ level: this.tour[stop].level, stop }, 'write');
-    window.scrollTo(0, 0);
   }
 }

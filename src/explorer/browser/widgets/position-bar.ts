@@ -58,6 +58,7 @@ export class PositionBar {
     };
     this.#player = new Player('Play', played, ' (space)');
     this.#player.button.className = 'play';
+    this.#player.pauseButton.className = 'pause';
     const { tipping } = track;
     const entries = () => [
       h('div', { class: 'row' }, this.#player.button, this.#speed),
@@ -70,7 +71,7 @@ export class PositionBar {
       'footer',
       { class: 'bar controls row', 'aria-label': 'Position' },
       tour
-        ? [tour.controls, this.#menu]
+        ? [tour.controls, this.#player.pauseButton, this.#menu]
         : [this.#stepButtons(), this.#slider, this.#speed, this.#jump.element],
       tipping === undefined
         ? undefined
@@ -91,12 +92,20 @@ export class PositionBar {
     );
   }
 
-  /** With `isAhead`, the reader is just before the position, and the next step leads to it. */
+  get isPlaying(): boolean {
+    return this.#player.isPlaying;
+  }
+
+  /**
+   * Call this after every move. With `isAhead`, the reader is just before the position, and the
+   * next step leads to it.
+   */
   show(position: bigint, isAhead = false): void {
     this.#position = isAhead ? position - 1n : position;
     Object.assign(this.#slider, { max: String(this.track.last), value: String(position) });
     this.#jump.show(isAhead ? '' : String(position));
     if (position === this.track.last) this.#player.stop();
+    else this.#player.noteMove();
   }
 
   /** The keyboard shortcuts, which apply wherever the focus is. */

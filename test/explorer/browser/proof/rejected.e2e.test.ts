@@ -82,9 +82,10 @@ test.each(['a wrong witness', 'too many crashes'] as const)(
   'the reason and the hint for %s each get their own line',
   async (kind) => {
     const [chain, verdict, reason, step] = REJECTED[kind];
+    const excerpt = kind === 'too many crashes' ? [/6 │ ~ 000 p0@1 p1@1:p2\n/] : [];
     const visit = await chromium.explore('-', { stdin: `sameview/chain 1\n${chain}\n` });
     expect(await visit.page.evaluate(verdictLines)).toEqual(
-      [verdict, reason, /^Hint: /, step].map((words) => ({
+      [verdict, reason, ...excerpt, /^Hint: /, step].map((words) => ({
         text: expect.stringMatching(words),
         isInView: true,
       })),
@@ -94,3 +95,20 @@ test.each(['a wrong witness', 'too many crashes'] as const)(
     );
   },
 );
+
+test('a witness that does not exist is drawn as written, in the link and in its row', async () => {
+  const stdin = 'sameview/chain 1\nn=3 f=1\n000\n~p1 000 p0@1-p2\n~p3 000 p0@1\n';
+  const visit = await chromium.explore('-', { stdin });
+  expect(await visit.text('.relation')).toBe('≁p3');
+  expect(await visit.text('.executions')).not.toContain('seen by');
+  await visit.page.locator('.levels button').first().click();
+  expect(await visit.page.locator('.lines strong').allTextContents()).toEqual(['~p1', '≁p3']);
+});
+
+test('a single execution gets no witness, no comparison and no check of its links', async () => {
+  const visit = await chromium.explore('-', { stdin: 'sameview/chain 1\nn=3 f=1\n000\n' });
+  expect(await visit.text('.below')).not.toMatch(/seen by|same view/);
+  expect(await visit.text('.map')).not.toContain('~');
+  expect(await visit.count('.check')).toBe(0);
+  expect((await visit.savedPicture('SVG')).text).not.toContain('execution 0 and');
+});
