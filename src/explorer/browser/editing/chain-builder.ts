@@ -114,7 +114,7 @@ export class ChainBuilder {
       );
   }
 
-  /** Takes the result of checking the whole text: the position of its first error, if it has one. */
+  /** Takes the result of checking the whole text, which is the position of any first error. */
   showFault(at: Position | undefined): void {
     this.#fault = at && { variables: {}, ...at };
     const { draft } = this;

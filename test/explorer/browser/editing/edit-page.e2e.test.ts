@@ -239,7 +239,7 @@ test('a false statement gets a page, whose editor finds a fix on request', async
   await hasStatus(visit, 'Rejected');
 });
 
-test('the board of a finished chain shows a syntax error instead of the contradiction', async () => {
+test('the board of a finished chain shows a syntax error, and no contradiction', async () => {
   const { stdout: chain } = await sameview('generate -n 3 -f 1');
   const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
   const boardAfter = async (text: string, status: string): Promise<string> => {
