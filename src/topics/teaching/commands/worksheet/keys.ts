@@ -7,7 +7,7 @@ import { dirname, extname, join } from 'node:path';
 import { usageError } from '../../../../commands/framework/command-error.js';
 import { type Files, ignoreSystemError } from '../../../../commands/framework/host/files.js';
 import { fileNames, foldCase, type Student } from '../../class/student.js';
-import { LANGUAGES } from '../../texts/languages.js';
+import { KEY_TITLE } from '../../print/key-title.js';
 import { bytesAt } from '../grade/recorded-table.js';
 import { EXTENSIONS } from './document.js';
 import type { PrintRequest } from './request.js';
@@ -79,18 +79,4 @@ async function kindOf(files: Files, path: string): Promise<'key' | 'other' | und
   const bytes = await bytesAt(files, path);
   if (!bytes?.length) return undefined;
   return KEY_TITLE.test(new TextDecoder().decode(bytes)) ? 'key' : 'other';
-}
-
-/** The end of a key's title in any language and format. A PDF may have it in hexadecimal UTF-16. */
-const KEY_TITLE = new RegExp(
-  Object.values(LANGUAGES)
-    .map(({ head }) => head.solutions(''))
-    .flatMap((ending) => [`${ending}(?:[):}]|</title>|$)`, `/Title <\\w+${hexOf(ending)}>`])
-    .join('|'),
-  'm',
-);
-
-function hexOf(text: string): string {
-  const units = Array.from(text, (character) => character.charCodeAt(0));
-  return units.map((unit) => unit.toString(16).padStart(4, '0').toUpperCase()).join('');
 }
