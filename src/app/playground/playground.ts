@@ -7,6 +7,10 @@ import { documentMenu, missingDocument } from '../../explorer/browser/editing/so
 import { embeddedText } from '../../explorer/browser/frame/embedded.js';
 import { menu, textButton, themeButton } from '../../explorer/browser/widgets/controls.js';
 import { commandsOf } from '../../scenario/command-line.js';
+import { list } from '../../support/text/list.js';
+import { newLine, substitutedLine } from './files/checking-line.js';
+import { hasSeed, withoutSecrets } from './files/secrets.js';
+import { withNewFiles } from './files/written-files.js';
 import type { PlaygroundData } from './html.js';
 import { OptionFields } from './options/option-fields.js';
 import { exploreCommands } from './result/drawing.js';
@@ -15,14 +19,15 @@ import {
   type Example,
   formatSession,
   isInLine,
-  mainFile,
+  type LinkedSession,
   parseSession,
   type Session,
-  withRenamed,
+  subjectOf,
+  typeIn,
 } from './session.js';
 import { textsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
-import { EXAMPLES, TABS, type Tab, tabFor, tabForFile } from './tabs.js';
+import { EXAMPLES, TABS, type Tab, tabFor, tabForType } from './tabs.js';
 
 /**
  * Fills the page. The program and the examples are stored in separate, inert elements. This script
@@ -59,7 +64,9 @@ class Playground {
     },
     undo: () => this.#undoOrRedo('undo'),
     redo: () => this.#undoOrRedo('redo'),
+    askForNextLine: () => this.#askForNextLine(),
     open: (files) => void this.#open(files),
+    switched: () => this.#followFile(),
     openChain: (text) => this.#load({ line: 'check mine.chain', files: { 'mine.chain': text } }),
     discard: () => this.#discard(),
   });
@@ -93,6 +100,8 @@ class Playground {
   readonly #missing = missingDocument('#');
   readonly #options: OptionFields;
   readonly #runner: SessionRunner;
+  /** For each session that the user's edit has made, the one before. */
+  readonly #before = new WeakMap<Session, Session>();
   readonly element: HTMLElement;
   #tab = TABS[0]!;
   #shown: DocumentHistory | undefined;
@@ -101,14 +110,11 @@ class Playground {
     this.#examples = new Map(examples.map((it) => [it.name, it]));
     this.#documents = new Map(TABS.map((tab) => [tab, new Documents(tab.id, this.#startOf(tab))]));
     this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
-    this.#runner = new SessionRunner(
-      python,
-      (remarks, goals) => {
-        this.#source.mark(remarks);
-        this.#source.showGoals(goals, () => this.#askForNextLine());
-      },
-      (session) => this.#load(session),
-    );
+    this.#runner = new SessionRunner(python, {
+      mark: (remarks, goals) => this.#source.mark(remarks, goals),
+      open: (session) => this.#load(session),
+      keep: (session, files) => this.#keep(session, files),
+    });
     this.#runner.explorer.onEdit = (source) => {
       const text = String(Object.values(source.files)).trim();
       const isOpen = Object.values(this.#session.files).some((it) => String(it).trim() === text);
@@ -240,10 +246,7 @@ class Playground {
     }
     this.#tab = tab;
     this.#showTab(tab);
-    const { ids, id } = documents;
-    // A document that is not stored yet can only be opened again from its contents.
-    const fragment = id === tab.id || this.#history.isEdited ? id : formatSession(this.#session);
-    if (location.hash !== `#${fragment}`) history.replaceState(undefined, '', `#${fragment}`);
+    const { ids } = documents;
     fill(
       this.#documentMenu,
       documentMenu(documents, ids, (it) => this.#select(it)),
@@ -255,9 +258,59 @@ class Playground {
     set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
     this.#source.show(tab, this.#startOf(tab), documents);
     this.#runner.run(this.#session, delay);
+    this.#followFile();
+  }
+
+  /** Updates what depends on the file on the screen, which is the URL and the verdict's badge. */
+  #followFile(): void {
+    const session = this.#session;
+    const name = this.#source.file;
+    const { id } = this.#documents.get(this.#tab)!;
+    // A document that is not stored yet can only be opened again from its contents.
+    const isStored = id === this.#tab.id || this.#history.isEdited;
+    const fragment = isStored ? id : formatSession({ ...session, shown: name });
+    if (location.hash !== `#${fragment}`) history.replaceState(undefined, '', `#${fragment}`);
+
+    const isUnchecked = name !== undefined && !isInLine(session, name);
+    this.#runner.status.setUnchecked(
+      isUnchecked
+        ? { name, subject: subjectOf(session), check: () => this.#check(name) }
+        : undefined,
+    );
+  }
+
+  #check(name: string): void {
+    const session = this.#session;
+    const line = substitutedLine(session, name) ?? this.#newLine(session, name);
+    this.#change({ ...session, line });
+  }
+
+  #newLine(session: Session, name: string): string {
+    const tab = tabForType(typeIn(session, name) ?? 'chain');
+    const earlier = [session, this.#documents.get(tab)!.history().current, this.#startOf(tab)];
+    return newLine(session, name, earlier, this.#options.declared);
+  }
+
+  /** Adds written files as an undo step of their own, or says why it cannot. */
+  #keep(session: Session, files: readonly (readonly [string, string])[]): void {
+    if (session !== this.#session) return;
+    const next = this.#history.canRedo
+      ? 'The output was not saved in this document, because that would erase the steps to redo.'
+      : withNewFiles(session, files, this.#before.get(session));
+    if (typeof next === 'string') {
+      this.#source.editing.tell(next);
+      return;
+    }
+
+    this.#runner.carryOver(session, next);
+    this.#change(next);
+    // Otherwise the notice says that the browser has refused to store it.
+    if (!this.#history.isSaved) return;
+    this.#source.editing.tell(`Saved ${list(files.map(([name]) => name))} in this document.`);
   }
 
   #onTyped(session: Session): void {
+    this.#before.set(session, this.#session);
     this.#history.change(session, Date.now());
     this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
   }
@@ -268,14 +321,16 @@ class Playground {
   }
 
   #change(session: Session): void {
+    this.#before.set(session, this.#session);
     this.#history.change(session);
     this.#show(this.#tab);
   }
 
   /** Opens a session as a document of its own. */
-  #load(session: Session, tab = tabFor(session)): void {
-    this.#documents.get(tab)!.open(session);
+  #load({ line, files, shown }: LinkedSession, tab = tabFor({ line, files })): void {
+    this.#documents.get(tab)!.open({ line, files });
     this.#show(tab);
+    if (shown !== undefined) this.#source.select(shown);
   }
 
   #discard(): void {
@@ -286,36 +341,58 @@ class Playground {
   }
 
   /**
-   * Opens files from the user's computer. The first file that belongs to a tab selects
-   * that tab and becomes the main file of a new document. If there is no such file, all are added
-   * to the current document.
+   * Opens files from the user's computer as a new document, and checks the first that has a known
+   * type. If none has, the current document may need them, so they are added to that.
    */
   async #open(chosen: readonly File[]): Promise<void> {
     const files = await textsOf(chosen);
     // A string is an error message.
     if (typeof files === 'string') return this.#source.editing.tell(files);
-    const [tab, name] =
-      Object.entries(files)
-        .map(([file, text]) => [tabForFile(file, text), file] as const)
-        .find(([tab]) => tab !== undefined) ?? [];
-    if (tab === undefined || name === undefined)
-      return this.#change({ ...this.#session, files: { ...this.#session.files, ...files } });
-    const { current } = this.#documents.get(tab)!.history();
-    // A command line that names no file would give a verdict on something else.
-    const base = isInLine(current, mainFile(current) ?? '') ? current : this.#startOf(tab);
-    const { line } = withRenamed(base, mainFile(base)!, name);
-    this.#load({ line, files }, tab);
+
+    const opened = { line: '', files };
+    for (const name of Object.keys(files)) {
+      const type = typeIn(opened, name);
+      if (type === undefined) continue;
+      const session = { line: this.#newLine(opened, name), files };
+      // The URL contains a document until its first change, so secret files come as a change.
+      const { session: start } = await withoutSecrets(session);
+      this.#load(start, tabForType(type));
+      this.#change(session);
+      return this.#source.select(name);
+    }
+    this.#add(files);
+  }
+
+  #add(files: Session['files']): void {
+    const names = Object.keys(files);
+    if (names[0] === undefined) return;
+    this.#change({ ...this.#session, files: { ...this.#session.files, ...files } });
+    this.#source.select(names[0]);
+    if (isInLine(this.#session, names[0])) return;
+    this.#source.editing.tell(
+      `Added ${list(names)} to this document. To use a file whose format is not recognised, ` +
+        'name it in the command line.',
+    );
   }
 
   async #share(): Promise<void> {
-    const url = new URL(`#${formatSession(this.#session)}`, location.href).href;
+    const { session, omitted } = await withoutSecrets(this.#session);
+    const { file } = this.#source;
+    const shown = file !== undefined && omitted.includes(file) ? undefined : file;
+    const url = new URL(`#${formatSession({ ...session, shown })}`, location.href).href;
+    const notes = [
+      omitted.length > 0
+        ? `It leaves out ${list(omitted)}, which could give away the key or students’ data.`
+        : 'It contains this document’s files and command line.',
+      ...(hasSeed(session.line) ? ['Its command line gives away the key, so keep it secret.'] : []),
+    ].join(' ');
+
     try {
       await navigator.clipboard.writeText(url);
-      this.#source.editing.tell(
-        'Copied a link that contains this document’s files and command line.',
-      );
+      this.#showPane('Input');
+      this.#source.editing.tell(`Copied a link. ${notes}`);
     } catch {
-      window.prompt('Copy this link:', url);
+      window.prompt(`Copy this link. ${notes}`, url);
     }
   }
 }

@@ -1,6 +1,7 @@
 import { packText, unpackText } from '../../explorer/editor/packed-text.js';
 import { type Session, sessionIn } from '../../explorer/editor/store/session.js';
 import { commandsOf, lineOf } from '../../scenario/command-line.js';
+import { type FileType, typeOf } from './files/file-type.js';
 
 export type { Session };
 
@@ -9,15 +10,25 @@ export interface Example extends Session {
   readonly name: string;
 }
 
+/** What a link contains. */
+export interface LinkedSession extends Session {
+  /** The file to show. By default, it is the main file. */
+  readonly shown?: string | undefined;
+}
+
 /** The URL fragment that restores a session. */
-export function formatSession({ line, files }: Session): string {
-  return packText(JSON.stringify({ line, files }));
+export function formatSession({ line, files, shown }: LinkedSession): string {
+  return packText(JSON.stringify({ line, files, shown }));
 }
 
 /** Parses the output of `formatSession`. Returns undefined for anything else. */
-export function parseSession(address: string): Session | undefined {
+export function parseSession(address: string): LinkedSession | undefined {
   try {
-    return sessionIn(JSON.parse(unpackText(address) ?? ''));
+    const value = JSON.parse(unpackText(address) ?? '');
+    const session = sessionIn(value);
+    return session && typeof value.shown === 'string'
+      ? { ...session, shown: value.shown }
+      : session;
   } catch {
     return undefined;
   }
@@ -34,9 +45,26 @@ export function mainFile(session: Session): string | undefined {
   return names.find((name) => isInLine(session, name)) ?? names[0];
 }
 
-/** Whether the command line names a file. */
+/** The type of a session's file. Undefined if it has none, or if there is no such text file. */
+export function typeIn({ files }: Session, name: string): FileType | undefined {
+  const text = files[name];
+  return typeof text === 'string' ? typeOf(name, text) : undefined;
+}
+
+/** Whether the command line names a file as an input. */
 export function isInLine({ line }: Session, name: string): boolean {
-  return commandsOf(line).some((words) => words.some((word) => pathIn(word) === name));
+  return commandsOf(line).some((words) =>
+    words.some((word, i) => pathIn(word) === name && !/^(?:-o|--output)$/.test(words[i - 1] ?? '')),
+  );
+}
+
+/** Names what the command line is about: its files, or else its words before the first option. */
+export function subjectOf(session: Session): string {
+  const files = Object.keys(session.files).filter((name) => isInLine(session, name));
+  if (files.length > 0) return files.join(', ');
+  const [words = []] = commandsOf(session.line);
+  const firstOption = words.findIndex((word) => word.startsWith('-'));
+  return words.slice(0, firstOption > 0 ? firstOption : undefined).join(' ') || 'command line';
 }
 
 /** Renames a file, in the command line too. */
@@ -51,6 +79,6 @@ export function withRenamed(session: Session, from: string, to: string): Session
 }
 
 /** The file in a word such as `./mine.py#Process`. */
-function pathIn(word: string): string {
+export function pathIn(word: string): string {
   return word.replace(/^\.\/|#\w+$/g, '');
 }

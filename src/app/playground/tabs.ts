@@ -1,6 +1,7 @@
 import { commandsOf } from '../../scenario/command-line.js';
 import { BOUNDS } from './bounds-table.js';
-import { type Example, isInLine, mainFile, type Session, withRenamed } from './session.js';
+import type { FileType } from './files/file-type.js';
+import { type Example, mainFile, type Session, typeIn } from './session.js';
 
 /** A tab of the playground. Each has its own documents. */
 export interface Tab {
@@ -15,8 +16,8 @@ export interface Tab {
   readonly questions?: readonly { readonly title: string; readonly line: string }[];
   /** Matches the commands that belong in the tab. */
   readonly commands?: RegExp;
-  /** Matches the names of the files that belong in the tab. */
-  readonly files?: RegExp;
+  /** The types of the files that belong in the tab. The last tab takes all others. */
+  readonly types?: readonly FileType[];
 }
 
 /** An example is a bundled scenario, or a file whose first line is the command that tests it. */
@@ -37,7 +38,7 @@ export const TABS: readonly Tab[] = [
       },
     ],
     commands: /^(check|verify)$/,
-    files: /\.(chain|windows|simplices)$/,
+    types: ['chain', 'windows', 'simplices'],
   },
   {
     id: 'algorithm',
@@ -62,7 +63,7 @@ export const TABS: readonly Tab[] = [
       },
     ],
     commands: /^(refute|run|valence)$/,
-    files: /\.(py|[cm]?[jt]s)$/,
+    types: ['algorithm'],
   },
   {
     id: 'bounds',
@@ -88,7 +89,7 @@ export const TABS: readonly Tab[] = [
       },
     ],
     commands: /^(check|verify|expand)$/,
-    files: /\.proof$/,
+    types: ['proof'],
   },
   {
     id: 'checkpoints',
@@ -103,7 +104,7 @@ export const TABS: readonly Tab[] = [
       },
     ],
     commands: /^recover$/,
-    files: /\.run$/,
+    types: ['run', 'log', 'spans'],
   },
   {
     id: 'paxos',
@@ -118,7 +119,7 @@ export const TABS: readonly Tab[] = [
       },
     ],
     commands: /^replicate$/,
-    files: /\.json$/,
+    types: ['replication', 'replication-trace'],
   },
   {
     id: 'commands',
@@ -159,29 +160,15 @@ export function tabFor(session: Session): Tab {
   const command = commandsOf(session.line).at(-1)?.[0] ?? '';
   const file = mainFile(session);
   const fitting = TABS.filter(
-    ({ commands, files }) => commands?.test(command) && (file === undefined) === !files,
+    ({ commands, types }) => commands?.test(command) && (file === undefined) === !types,
   );
-  return fitting.find(({ files }) => files?.test(file!)) ?? fitting[0] ?? TABS.at(-1)!;
+  const type = file === undefined ? undefined : typeIn(session, file);
+  const own = type && tabForType(type);
+  return fitting.find((tab) => tab === own) ?? fitting[0] ?? TABS.at(-1)!;
 }
 
-/** The tab for a file, by its extension, or else by what it holds. Editors often add `.txt`. */
-export function tabForFile(name: string, text: string): Tab | undefined {
-  const format = /^\W*sameview\/(\w+)/.exec(text)?.[1] ?? (/^\s*[~≈]/m.test(text) ? 'chain' : '');
-  const tabNamed = (file: string): Tab | undefined => TABS.find(({ files }) => files?.test(file));
-  return tabNamed(name.toLowerCase().replace(/\.txt$/, '')) ?? tabNamed(`.${format}`);
-}
-
-/**
- * The command line that checks the file `name` in place of the session's main file, if both are
- * proofs or both are runs. Any other file may be one that the main file needs.
- */
-export function lineChecking(session: Session, name: string): string {
-  const { id = '', commands } = tabForFile(name, String(session.files[name])) ?? {};
-  const command = commandsOf(session.line).at(-1)?.[0] ?? '';
-  const main = mainFile(session);
-  const isSubject = ['chain', 'proof', 'checkpoints'].includes(id) && commands?.test(command);
-  const isOther = isSubject && !isInLine(session, name);
-  return isOther && main !== undefined ? withRenamed(session, main, name).line : session.line;
+export function tabForType(type: FileType): Tab {
+  return TABS.find(({ types }) => types?.includes(type)) ?? TABS.at(-1)!;
 }
 
 /** The example's task, as long as the user has kept most of the example's lines. */

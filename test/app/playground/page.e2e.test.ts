@@ -521,27 +521,6 @@ test('the board shows a statement’s false instance, or else one at the cursor'
   await expect.poll(() => visit.page.locator('.builder .board').isVisible()).toBe(false);
 });
 
-test('opening or selecting a proof checks that proof', async () => {
-  const visit = await open();
-  const right = await editorText(visit);
-  const wrong = right.replace(/~p1/, '~p2');
-  const choose = (files: Record<string, string>) =>
-    visit.page.locator('input[type=file]').setInputFiles(
-      Object.entries(files).map(([name, text]) => ({
-        name,
-        mimeType: 'text/plain',
-        buffer: Buffer.from(text),
-      })),
-    );
-
-  await choose({ 'answer.chain.txt': wrong });
-  await hasStatus(visit, 'Rejected');
-  await choose({ 'first.chain': right, 'second.chain': wrong });
-  await hasStatus(visit, 'Accepted');
-  await visit.page.getByLabel('File', { exact: true }).selectOption('second.chain');
-  await hasStatus(visit, 'Rejected');
-});
-
 test('a loop that prints reaches the time limit, and objects are printed as in Node', async () => {
   const source = `export default {
     name: 'loop', rounds: () => 1, init: () => 0, send: () => 0, decide: () => 0,

@@ -65,7 +65,7 @@ export class ResultPanel {
 /** A button for each file that the command line has written, apart from hidden ones. */
 function downloadsOf({ written = new Map() }: Evaluation): Child {
   const buttons = [...written]
-    .filter(([path]) => !path.includes('/.'))
+    .filter(([path]) => !/(?:^|\/)\.[^./]/.test(path))
     .map(([path, bytes]) => {
       const name = path.replace(/.*\//s, '');
       return textButton(`Download ${name}`, () => save(name, new Blob([bytes.slice()])));

@@ -7,6 +7,7 @@ import { commandLineFault, commandsOf } from '../../../scenario/command-line.js'
 import type { PythonAssets } from '../../../topics/algorithms/isolation/browser/python-assets.js';
 import { isPython } from '../../../topics/algorithms/isolation/load/modules.js';
 import type { RunnerOffer } from '../../../topics/algorithms/page/runner.js';
+import { newFiles } from '../files/written-files.js';
 import { PlaygroundProgram, type ProgramInput } from '../program.js';
 import type { Session } from '../session.js';
 import { type Evaluation, evaluate } from './evaluate.js';
@@ -21,9 +22,21 @@ export interface PythonSupport {
   runners(input: ProgramInput, assets: PythonAssets): RunnerOffer;
 }
 
+/** What the page does with the parts of a result. */
+export interface ResultActions {
+  mark(remarks: readonly FileRemark[], goals?: Evaluation['goals']): void;
+  /** Opens an algorithm that the reader wants to edit. */
+  readonly open: (session: Session) => void;
+  /** Adds the files that a session's command line has written to its document. */
+  keep(session: Session, files: readonly (readonly [name: string, text: string])[]): void;
+}
+
 type Commands = ProgramInput['commands'];
 
 const PYTHON_MEGABYTES = 16;
+
+/** How long typing must pause, in milliseconds, before the name of an output counts as complete. */
+const WRITING_PAUSE = 1000;
 
 /** The virtual directory that contains the files. */
 const FOLDER = '/playground/here';
@@ -54,13 +67,16 @@ export class SessionRunner {
   /** The result of the current job, while its diagram is still being drawn. */
   #undrawn: Evaluation | undefined;
 
-  /** `mark` is called with each result's errors and goals, and `open` with an algorithm to edit. */
   constructor(
     readonly python: PythonSupport | undefined,
-    readonly mark: (remarks: readonly FileRemark[], goals?: Evaluation['goals']) => void,
-    open: (session: Session) => void,
+    readonly actions: ResultActions,
   ) {
-    this.result = new ResultPanel(open);
+    this.result = new ResultPanel(actions.open);
+  }
+
+  /** Gives `next` the result of `session`, because they differ only in the files that it wrote. */
+  carryOver(session: Session, next: Session): void {
+    this.#results.set(next, this.#results.get(session)!);
   }
 
   /** Shows a session's result. If that needs a run, the run starts after `delay` milliseconds. */
@@ -73,7 +89,8 @@ export class SessionRunner {
     }
     this.result.markOutdated();
     this.#showWorking('Working …', session);
-    this.#timer = window.setTimeout(() => void this.#evaluate(session), delay);
+    const writeAt = Date.now() + (delay > 0 ? WRITING_PAUSE : 0);
+    this.#timer = window.setTimeout(() => void this.#evaluate(session, writeAt), delay);
   }
 
   /** Opens the page that the commands write. */
@@ -89,7 +106,8 @@ export class SessionRunner {
     this.run(session);
   }
 
-  async #evaluate(session: Session): Promise<void> {
+  /** A result with new files is held back until `writeAt`, so that typing leaves none behind. */
+  async #evaluate(session: Session, writeAt: number): Promise<void> {
     const fault = commandLineFault(session.line);
     if (fault !== undefined) return this.#show(errorOf(fault));
     const commands = commandsOf(session.line);
@@ -100,9 +118,18 @@ export class SessionRunner {
       // In Python, drawing takes another run, for which the verdict should not wait.
       if (usesPython(commands)) this.status.showDrawing(result);
     }
-    this.#results.set(session, this.#undrawn!);
-    this.#show(this.#undrawn!);
-    this.#stop(session);
+
+    const evaluation = this.#undrawn!;
+    const files = newFiles(session, evaluation.written);
+    const finish = (): void => {
+      this.#results.set(session, evaluation);
+      this.#show(evaluation);
+      this.#stop(session);
+      if (files.length > 0) this.actions.keep(session, files);
+    };
+    if (files.length === 0) return finish();
+    this.#undrawn = undefined;
+    this.#timer = window.setTimeout(finish, writeAt - Date.now());
   }
 
   /** Downloads Python when a job first needs it. Undefined if that fails or the job is stopped. */
@@ -141,7 +168,7 @@ export class SessionRunner {
       if (result) return this.#show(result);
       this.status.showStopped(() => this.run(session));
       this.result.showStopped();
-      this.mark([]);
+      this.actions.mark([]);
     });
     set(this.saveFigure, 'hidden', true);
   }
@@ -151,7 +178,7 @@ export class SessionRunner {
     this.result.show(evaluation);
     this.#figure = evaluation.figure;
     set(this.saveFigure, 'hidden', this.#figure === undefined);
-    this.mark(evaluation.remarks ?? [], evaluation.goals);
+    this.actions.mark(evaluation.remarks ?? [], evaluation.goals);
   }
 
   /** Stops the job, and prepares for another run of a session like this one. */

@@ -7,8 +7,15 @@ import { Editor, type UndoHistory } from '../../../explorer/editor/editor.js';
 import type { DocumentHistory } from '../../../explorer/editor/store/document-history.js';
 import type { Documents } from '../../../explorer/editor/store/documents.js';
 import type { ProgramOutput } from '../program.js';
-import { type Example, mainFile, type Session, textFiles, withRenamed } from '../session.js';
-import { hintFor, lineChecking, type Tab } from '../tabs.js';
+import {
+  type Example,
+  isInLine,
+  mainFile,
+  type Session,
+  textFiles,
+  withRenamed,
+} from '../session.js';
+import { hintFor, type Tab } from '../tabs.js';
 import { languageIn } from './languages.js';
 import { questionButtons } from './questions.js';
 
@@ -23,7 +30,10 @@ export interface SourceActions extends UndoHistory {
   change(session: Session): void;
   /** Runs one of the tab's ready-made command lines. */
   readonly ask: (line: string) => void;
+  readonly askForNextLine: () => void;
   open(files: readonly File[]): void;
+  /** Reports that another file is on the screen. It needs no call of `show`. */
+  switched(): void;
   readonly openChain: (text: string) => void;
   /** Resets the tab's first document, or deletes another one. */
   discard(): void;
@@ -49,7 +59,7 @@ export class SourcePanel {
   });
   readonly #files = h('select', {
     'aria-label': 'File',
-    onchange: () => this.#select(this.#files.value),
+    onchange: () => this.select(this.#files.value),
   });
   readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
   readonly #discard = textButton('', () => this.actions.discard());
@@ -59,6 +69,8 @@ export class SourcePanel {
   readonly element: HTMLElement;
   #history: DocumentHistory | undefined;
   #session: Session = { line: '', files: {} };
+  #remarks: readonly FileRemark[] = [];
+  #goals: ProgramOutput['goals'];
 
   constructor(readonly actions: SourceActions) {
     const editor = new Editor((text, isTyped) => this.#edit(text, isTyped), languageIn, actions);
@@ -90,6 +102,11 @@ export class SourcePanel {
     );
   }
 
+  /** The name of the file on the screen. Undefined if the session has no text file. */
+  get file(): string | undefined {
+    return this.editing.file || undefined;
+  }
+
   /** `start` is the session with which the tab began. */
   show(tab: Tab, start: Example, documents: Documents): void {
     const history = documents.history();
@@ -98,13 +115,14 @@ export class SourcePanel {
     const isSameLine = session.line === this.#session.line;
     const names = textFiles(session);
     const { file } = this.editing;
-    const isSameFile =
-      history === this.#history &&
-      names.includes(file) &&
-      lineChecking(session, file) === session.line;
+    const main = mainFile(session) ?? '';
+    // The editor follows a command line that turns to another file.
+    const isLeftBehind =
+      isInLine(session, main) && !isInLine(this.#session, main) && !isInLine(session, file);
+    const isSameFile = history === this.#history && names.includes(file) && !isLeftBehind;
     this.#session = session;
     if (isSameFile) editor.update(session.files[this.editing.file] as string);
-    else this.#showFile(mainFile(session) ?? '');
+    else this.#showFile(main);
     if (!isSameLine) builder.show(this.#chainOptions());
     if (history !== this.#history) fill(this.#questions, questionButtons(tab, this.actions.ask));
     this.#history = history;
@@ -115,19 +133,27 @@ export class SourcePanel {
     set(this.#toolbar, 'hidden', names.length === 0 && !history.isEdited);
     for (const it of [this.#name, download, editor.element]) set(it, 'hidden', names.length === 0);
     set(this.#questions, 'hidden', names.length > 0);
+    set(this.#hint, 'hidden', names.length > 0 && tab.questions !== undefined);
     for (const it of this.#questions.querySelectorAll('button'))
       set(it, 'aria-pressed', String(it.value === session.line));
     this.editing.showHistory(history);
   }
 
-  mark(all: readonly FileRemark[]): void {
-    const remarks = all.filter(({ file }) => textFiles(this.#session).includes(file));
-    this.editing.mark(remarks, (file) => this.#showFile(file));
+  /** Shows a result's errors and goals. */
+  mark(remarks: readonly FileRemark[], goals?: ProgramOutput['goals']): void {
+    const { builder, file } = this.editing;
+    this.#remarks = remarks.filter((it) => textFiles(this.#session).includes(it.file));
+    this.#goals = goals;
+    this.editing.mark(this.#remarks, (name) => this.select(name));
+    builder.showGoals(goals?.file === file ? goals.next : undefined, this.actions.askForNextLine);
   }
 
-  showGoals(goals: ProgramOutput['goals'], askForLine: () => void): void {
-    const { builder, file } = this.editing;
-    builder.showGoals(goals?.file === file ? goals.next : undefined, askForLine);
+  /** Shows one of the session's text files, if it has that one. */
+  select(name: string): void {
+    if (!textFiles(this.#session).includes(name)) return;
+    this.#showFile(name);
+    this.mark(this.#remarks, this.#goals);
+    this.actions.switched();
   }
 
   #chainOptions(): ChainOptions | string | undefined {
@@ -135,13 +161,6 @@ export class SourcePanel {
     if (!file.endsWith('.chain') && !editor.text.startsWith('sameview/chain')) return undefined;
     const [option] = /--(first|problem|validity|uniform|deadline)\b/.exec(this.#session.line) ?? [];
     return option ? `To tap, remove ${option} and state it in the file’s header instead.` : {};
-  }
-
-  /** Shows a file. A proof is checked too, so that the result is not that of another one. */
-  #select(name: string): void {
-    const line = lineChecking(this.#session, name);
-    this.#showFile(name);
-    if (line !== this.#session.line) this.actions.change({ ...this.#session, line });
   }
 
   #showFile(name: string): void {
@@ -168,7 +187,10 @@ export class SourcePanel {
         'A file name must start with a letter or a digit, and cannot contain # or \\.',
       );
     else if (Object.hasOwn(this.#session.files, name)) this.editing.tell(`${name} already exists.`);
-    else this.actions.change(withRenamed(this.#session, this.editing.file, name));
+    else {
+      this.actions.change(withRenamed(this.#session, this.editing.file, name));
+      this.select(name);
+    }
   }
 }
 

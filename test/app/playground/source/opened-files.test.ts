@@ -16,3 +16,7 @@ test('says why a file that is too large, or not valid text, cannot be opened', a
   expect(await opened(Buffer.from('x = 1\n# é\n', 'latin1'))).toMatch(/line 2 .* UTF-8/);
   expect(await opened(Buffer.alloc(1_000_001, 'x'))).toContain('larger than 1 MB');
 });
+
+test('says how to grade a zip archive, instead of asking for UTF-8', async () => {
+  expect(await textsOf([new File(['PK\x03\x04\0\0'], 'class.zip')])).toContain('from a terminal');
+});
