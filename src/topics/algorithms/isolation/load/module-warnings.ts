@@ -1,4 +1,5 @@
 import type { AnyNode } from 'acorn';
+import { once } from '../../../../support/collections/lazy.js';
 import { type Algorithm, FUNCTIONS } from '../../algorithm/algorithm.js';
 import { nodesIn, sourceOfFunction, syntaxOf } from '../../engine/runtime/function-syntax.js';
 import { takesCoinUnasked } from '../../engine/runtime/takes-coin.js';
@@ -60,18 +61,22 @@ export function moduleWarnings(
   const definitions = [...fields, ...exports];
   const words = definitions.flatMap(({ value }) => wordsIn(value));
 
-  const syntaxes = definitions.flatMap(({ value }) =>
-    typeof value === 'function' ? ((syntaxOf(value) as AnyNode | undefined) ?? []) : [],
+  // Loading the parser takes longer than a small search, and few algorithms mention `early`.
+  const syntaxes = once(() =>
+    definitions.flatMap(({ value }) =>
+      typeof value === 'function' ? ((syntaxOf(value) as AnyNode | undefined) ?? []) : [],
+    ),
   );
+  const initMentionsEarly = wordsIn(algorithm.init).some(isMeantAsEarly);
   const variables = sources.flags.filter((name) => !(name in all) && !(name in algorithm));
   const constants: readonly Constant[] = [
     ...constantsAmong(fields, READ_BY.field),
     ...constantsAmong(exports, READ_BY.export),
     ...variables.map((name) => ({ name, label: `the variable ${name}`, readBy: READ_BY.variable })),
-    ...constantsInState(algorithm, syntaxes),
+    ...(initMentionsEarly ? constantsInState(algorithm, syntaxes()) : []),
   ];
   const flags = constants.filter(
-    (constant) => isMeantAsEarly(constant.name) && !isRead(constant, syntaxes, sources),
+    (constant) => isMeantAsEarly(constant.name) && !isRead(constant, syntaxes(), sources),
   );
 
   const isReadInSource = (name: string): boolean =>
