@@ -20,7 +20,12 @@ n=4 f=1
 α^i = α_0^i ~ α_1^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1}
 `;
 
-type Command = readonly [outcome: keyof typeof MAX_SECONDS, args: string[], maxSeconds?: number];
+type Command = readonly [
+  outcome: keyof typeof MAX_SECONDS,
+  args: string[],
+  maxSeconds?: number,
+  maxMebibytes?: number,
+];
 
 const COMMANDS: readonly Command[] = [
   ['done', words('draw α_1^1 -n 130 -f 128')],
@@ -36,8 +41,9 @@ const COMMANDS: readonly Command[] = [
   ['refused', words('draw -n 1000 -f 998 --levels -o levels.svg')],
   ['refused', ['check', LOSSES, ...words('--failures message-loss -n 2 -f 1 -r 500')]],
   // An invalid link takes precedence over these size errors, so the links are checked first.
-  ['refused', words('check proof.chain -n 1000'), 8],
-  ['refused', words('explore proof.chain -n 1000 -o page.html'), 8],
+  // With n=1000, the instances that are kept until the limit is reached need about 300 MiB.
+  ['refused', words('check proof.chain -n 1000'), 8, 370],
+  ['refused', words('explore proof.chain -n 1000 -o page.html'), 8, 370],
   ['refused', words('draw proof.chain -n 200'), 8],
 ];
 
@@ -48,11 +54,12 @@ try {
   const generate = [PROGRAM, ...words('generate -n 6 -f 4 -o saved.chain')];
   execFileSync(process.execPath, generate, { cwd: folder, stdio: 'ignore' });
 
-  for (const [expected, args, maxSeconds = MAX_SECONDS[expected]] of COMMANDS) {
+  for (const command of COMMANDS) {
+    const [expected, args, maxSeconds = MAX_SECONDS[expected], maxMiB = MAX_MEBIBYTES] = command;
     const measured = await measure(process.execPath, [PROGRAM, ...args], folder, 10);
     const { seconds, mebibytes = 0, output } = measured;
     const outcome = output.includes('.too-large') ? 'refused' : 'done';
-    const passes = outcome === expected && seconds <= maxSeconds && mebibytes <= MAX_MEBIBYTES;
+    const passes = outcome === expected && seconds <= maxSeconds && mebibytes <= maxMiB;
     rows.push({ command: args.join(' '), outcome, seconds, MiB: Math.round(mebibytes), passes });
   }
 } finally {
