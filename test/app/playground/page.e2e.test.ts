@@ -184,11 +184,12 @@ test('links can be tapped on a phone, and each slip gets a hint', async () => {
   await expectSlipsByTapping(await open(undefined, PHONE));
 });
 
-test('a half-typed line keeps the diagram', async () => {
+test('a half-typed line is quoted, and keeps the diagram', async () => {
   const visit = await follow(chain(UNFINISHED));
   await append(visit, '~p2 000 p0');
   await hasStatus(visit, 'Invalid');
-  expect(await visit.text('.builder dd')).toBe('000 p0@1-p2');
+  expect(await visit.text('.builder dd')).toBe('~p2 000 p0');
+  await visit.sees('The diagram shows line');
   expect(await visit.page.locator('.board > svg').isVisible()).toBe(true);
 });
 
