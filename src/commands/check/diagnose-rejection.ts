@@ -17,7 +17,7 @@ export interface DiagnosedRejection extends RejectedChain {
   readonly optionBlame?: Blame;
 }
 
-/** Adds the diagnosis to a rejected chain. An error that an option has caused is beyond any fix. */
+/** Adds the diagnosis to a rejected chain. No fix is guessed if an option causes the error. */
 export async function diagnoseRejection(
   { input }: InputFile,
   checked: RejectedChain,
@@ -28,6 +28,13 @@ export async function diagnoseRejection(
   const optionBlame = await blameOption(diagnosis, input, requirement);
   if (optionBlame === undefined) {
     return { ...checked, diagnosis };
+  }
+
+  // The reader's own correction also helps where --strict has caused the error.
+  const [fault] = diagnosis.shown.faulty.faults;
+  if (fault.kind === 'unreadable' && fault.remedy) {
+    const diagnostics = [optionBlame.diagnostic, ...diagnosis.diagnostics.slice(1)] as const;
+    return { ...checked, diagnosis: { ...diagnosis, diagnostics } };
   }
 
   const cause = { hint: optionBlame.diagnostic.hint ?? '', isBeyondFix: true } as const;

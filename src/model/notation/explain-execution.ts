@@ -110,6 +110,7 @@ export function explainExecutionFault(
         message:
           `${failureText(fault, first, model)} in round ` +
           `${fault.found}, but ${range('round', 1, model?.rounds ?? 0)}`,
+        hint: roundRangeHint(fault.found, model),
       };
     case 'execution.crashed-twice':
       return {
@@ -185,6 +186,14 @@ function failureText(
   return failuresOf(model).blamesProcesses
     ? `p${fault.process + first} omits messages`
     : `p${fault.process + first}'s messages are lost`;
+}
+
+function roundRangeHint(round: number, { rounds }: Partial<Model> = {}): string {
+  if (rounds === 0) return 'remove this failure, or use a model with at least one round';
+  if (round < 1) return 'rounds count from 1, so the first one is round 1';
+  return rounds === 1
+    ? 'use round 1, because every execution has only that round'
+    : `use a round from 1 to ${rounds ?? 'the last one'}`;
 }
 
 function omissionText(

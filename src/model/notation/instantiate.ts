@@ -90,7 +90,11 @@ export function startOf(
   }
   const lengths = start.runs.map(({ length }) => length?.valueIn(values) ?? 1);
   const negative = start.runs[lengths.findIndex((length) => length < 0)]?.length;
-  if (negative) return missing(negative, { message: 'a run of inputs has a negative length' });
+  if (negative)
+    return missing(negative, {
+      message: 'a run of inputs has a negative length',
+      hint: 'write lengths that add up to n, as in "1^2 0^{n-2}"',
+    });
   const build = (): Execution | ExecutionFault => {
     const found = lengths.reduce((sum, length) => sum + length, 0);
     if (found !== n) return { code: 'execution.inputs-length', path: ['inputs'], found };
@@ -190,7 +194,10 @@ function outside(
 ): MissingInstance {
   if (low < least) return missing(from, faultOf(low));
   if (high > greatest) return missing(to, faultOf(high));
-  return missing(to, { message: 'this range ends before it starts' });
+  return missing(to, {
+    message: 'this range ends before it starts',
+    hint: 'write its lower end first',
+  });
 }
 
 /** The processes other than `process` that are listed, or those that are not. */

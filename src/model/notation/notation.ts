@@ -135,6 +135,7 @@ export function parseByzantineExecution(text: string, offset = 0, first = 0): No
 }
 
 export const FROM_ONE = 'p1 or higher (processes are numbered from 1 here)';
+export const FROM_ONE_HINT = 'count the processes from p1, or stop numbering them from 1';
 
 interface ParsedForgery extends Forgery {
   readonly peers: number[];

@@ -150,7 +150,8 @@ function notationFault(
 ): Unreadable {
   if (isTrial && 'expected' in fault) return UNEXPLAINED;
   const limit = 'expected' in fault && indexLimitIn(term);
-  if (limit) return invalid('format.syntax', typedPosition(line, limit.offset), limit.message);
+  if (limit)
+    return invalid('format.syntax', typedPosition(line, limit.offset), limit.message, limit.hint);
   const rest = line.text.slice(fault.column - 1);
   const leftover = isPlain && 'expected' in fault && leftoverIn(rest, term.sign !== undefined);
   if (leftover) {
@@ -179,6 +180,7 @@ function notationFault(
 }
 
 function syntaxError({ diagnostic, correction }: SyntaxAdvice, line: TextLine): Unreadable {
+  const error = toInvalid(diagnostic);
   const edit = correction && editFor(line, correction);
-  return { ...toInvalid(diagnostic), ...(edit && { remedy: { kind: 'edit', edit } }) };
+  return edit ? { ...error, remedy: { kind: 'edit', edit, slips: correction.slips } } : error;
 }

@@ -4,7 +4,7 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import { type Explanation, explainExecution } from '../../model/notation/explain-execution.js';
 import { type IndexValues, modelValues } from '../../model/notation/index-expression.js';
 import { instantiate } from '../../model/notation/instantiate.js';
-import { briefExecution, FROM_ONE } from '../../model/notation/notation.js';
+import { briefExecution, FROM_ONE, FROM_ONE_HINT } from '../../model/notation/notation.js';
 import type { ExecutionPattern } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import type { WrittenGap } from '../../similarity/connect/written-gap.js';
@@ -245,7 +245,7 @@ export class StepBuilder {
     const witness = term.witness.valueIn(this.#valuesWith(variables)) - first;
     const isZero = witness === -1 && first === 1 && !variables;
     return isZero
-      ? invalid('format.syntax', text.locate(['witness']), `expected ${FROM_ONE}`)
+      ? invalid('format.syntax', text.locate(['witness']), `expected ${FROM_ONE}`, FROM_ONE_HINT)
       : witness;
   }
 

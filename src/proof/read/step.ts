@@ -4,6 +4,7 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import type { Step } from '../../similarity/chain/chain.js';
 import type { WrittenGap } from '../../similarity/connect/written-gap.js';
 import type { FixEdit, Invalid, Position } from '../../support/input/diagnostic.js';
+import type { Correction } from './hints/correction.js';
 import type { StepText } from './step-text.js';
 
 /* What reading a chain produces: a header, then one step after another, and finally a result. */
@@ -74,7 +75,8 @@ export interface Unreadable extends Invalid {
 
 /** The change that a reader's hint asks for. It has not been tried yet. @internal */
 export type Remedy =
-  { readonly kind: 'edit'; readonly edit: FixEdit } | { readonly kind: 'move-to-model-line' };
+  | { readonly kind: 'edit'; readonly edit: FixEdit; readonly slips: Correction['slips'] }
+  | { readonly kind: 'move-to-model-line' };
 
 /** A syntactically correct execution that the parser rejects. The first execution has index 0. */
 export interface InvalidExecution {

@@ -231,7 +231,8 @@ class StatementReader implements ChainBody<StatementText> {
     const group = this.#open;
     this.#open = [];
     const { terms, clauses, comments } = merged(group);
-    if (terms.length === 0) return clauses[0] && error(clauses[0], 'this clause has no statement');
+    if (terms.length === 0)
+      return clauses[0] && error(clauses[0], 'this clause has no statement', CLAUSE_HINT);
     const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
     if (ellipsis) return looseEllipsis(placeOf(ellipsis));
     if (terms.length === 1) return error(terms[0]!, LONE_EXECUTION, LONE_HINT);
@@ -347,10 +348,11 @@ export function placeOf({ line, textAt }: ParsedTerm): Position {
   return typedPosition(line, textAt);
 }
 
-function error(term: ParsedTerm, message: string, hint?: string): Invalid {
+function error(term: ParsedTerm, message: string, hint: string): Invalid {
   return invalid('format.syntax', placeOf(term), message, hint);
 }
 
+const CLAUSE_HINT = 'put it after a statement, as in "α^i ≈ α^{i+1} for i < n", or delete it';
 const LONE_EXECUTION = 'a single execution is no statement';
 const LONE_HINT = 'start the line with ~ or ≈ if it continues the previous one';
 const NOT_A_NAME = 'expected a name before :=';

@@ -199,7 +199,8 @@ export function strayVariable({ clauses, variables }: ChainStatement): Invalid |
     for (const condition of value.kind === 'clause' ? value.conditions : []) {
       const stray = condition.variables.find((it) => !variables.includes(it));
       const message = `the variable ${stray} does not occur in this statement`;
-      if (stray) return invalid('format.syntax', typedPosition(line, condition.at), message);
+      const hint = `use one of the statement's variables, or delete the condition on ${stray}`;
+      if (stray) return invalid('format.syntax', typedPosition(line, condition.at), message, hint);
     }
   return undefined;
 }

@@ -126,6 +126,7 @@ function executionOf(field: 'start' | 'end', json: Located): Execution | Diagnos
     'format.syntax',
     { ...at, column: fault.column },
     `expected ${fault.expected}`,
+    'check the shard again to get a new result',
   );
 }
 

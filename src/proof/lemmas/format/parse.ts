@@ -81,7 +81,10 @@ class Parser {
     cursor.word('theorem', '"lemma" or "theorem:"');
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
     if (this.#line)
-      throw new Cursor(this.#line).unexpected('the end of the file after the theorem');
+      throw new Cursor(this.#line).unexpected(
+        'the end of the file after the theorem',
+        'indent this line if it belongs to the theorem, and put every lemma above the theorem',
+      );
     return this.places.mark({ lemmas, theorem }, START);
   }
 
@@ -163,7 +166,10 @@ class Parser {
   /** Checks that the line after a block returns to an enclosing indentation level. */
   #closeBlock(outerIndent: number): void {
     if (this.#line && this.#line.indent > outerIndent)
-      throw this.#unexpected('indentation that matches an enclosing block');
+      throw this.#unexpected(
+        'indentation that matches an enclosing block',
+        'indent this line as far as the other lines of its block',
+      );
   }
 
   #block(cursor: Cursor, outerIndent: number): readonly Statement<string>[] {
@@ -387,7 +393,10 @@ class Parser {
 
   /** A cursor on the next line, which must exist and have this indentation. */
   #beginLine(indent: number, expected: string): Cursor {
-    if (this.#line?.indent !== indent) throw this.#unexpected(expected);
+    if (this.#line?.indent !== indent) {
+      const place = indent === 0 ? 'without indentation' : `in column ${indent + 1}`;
+      throw this.#unexpected(expected, `start a line with ${expected}, ${place}`);
+    }
     return new Cursor(this.#line);
   }
 
@@ -396,7 +405,7 @@ class Parser {
     this.#lineIndex++;
   }
 
-  #unexpected(expected: string, hint?: string): ParseError {
+  #unexpected(expected: string, hint: string): ParseError {
     if (this.#line) return new Cursor(this.#line).unexpected(expected, hint);
     return new ParseError(
       diagnosticOf(

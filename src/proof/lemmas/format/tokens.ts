@@ -79,6 +79,7 @@ function unexpectedCharacter(text: string, from: number, line: number): Invalid 
     'format.syntax',
     { line, column: start + 1 },
     `unexpected character ${quote(character)}`,
+    'remove it, or put # before it to start a comment',
   );
 }
 
@@ -178,10 +179,14 @@ export class Cursor {
   }
 
   expectEnd(): void {
-    if (this.#token) throw this.unexpected('the end of the line');
+    if (this.#token)
+      throw this.unexpected(
+        'the end of the line',
+        'put each statement on its own line, and start a comment with #',
+      );
   }
 
-  unexpected(expected: string, hint?: string): ParseError {
+  unexpected(expected: string, hint = `write ${expected} here`): ParseError {
     const found = this.#token === undefined ? 'the end of the line' : quote(this.#token.text);
     return new ParseError(
       diagnosticOf('format.syntax', this.here, `expected ${expected}, found ${found}`, hint),

@@ -2,7 +2,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { FAILURE_SIGN as SIGN } from '../../../model/failures/omissions.js';
 import type { Definitions } from '../../../model/notation/definitions.js';
 import { IndexSum } from '../../../model/notation/index-expression.js';
-import { FROM_ONE, type NotationFault } from '../../../model/notation/notation.js';
+import { FROM_ONE, FROM_ONE_HINT, type NotationFault } from '../../../model/notation/notation.js';
 import { isExecution, parseTyped } from '../../../model/notation/parse.js';
 import type { PatternFault } from '../../../model/notation/parse-pattern.js';
 import {
@@ -19,7 +19,9 @@ import {
 } from '../../../support/input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../../support/input/lines.js';
 import { quote } from '../../../support/text/json.js';
+import { list } from '../../../support/text/list.js';
 import { lookalikeIn, withoutLookalikes } from '../../../support/text/lookalike.js';
+import { PROCESS } from '../markup/markup-rules.js';
 import type { LineTerm } from '../terms.js';
 import type { Correction } from './correction.js';
 
@@ -68,28 +70,29 @@ export function unexpected(
 ): SyntaxAdvice {
   // The line uses p0 in a file that counts from p1. A corrected line would only repeat the p0.
   if (expected === FROM_ONE)
-    return { diagnostic: diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`) };
+    return { diagnostic: diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`, FROM_ONE_HINT) };
   const mistake = syntaxHintAt(text, column - 1);
   const instead = corrected(text, column > 1);
-  const hint = instead && `write "${instead}"`;
-  const correction = instead ? replacingCode(text, instead) : undefined;
+  const correction = instead && replacingCode(text, instead);
+  const hint = instead
+    ? `write "${instead.text}"`
+    : (roundHint(text, column - 1) ?? bareProcessHint(text, column - 1) ?? format);
   if (mistake) {
     const place = { ...at, column: at.column + mistake.offset + 1 - column };
     return { diagnostic: diagnosticOf('format.syntax', place, mistake.message, hint), correction };
   }
   const found = text.length < column ? 'the end of the line' : quote(rest);
-  const advice = hint ?? roundHint(text, column - 1) ?? format;
   const message = `expected ${expected}, found ${found}`;
-  return { diagnostic: diagnosticOf('format.syntax', at, message, advice), correction };
+  return { diagnostic: diagnosticOf('format.syntax', at, message, hint), correction };
 }
 
 /** Replaces a text up to its `//` comment, which becomes a `#` comment. */
-function replacingCode(text: string, code: string): Correction {
+function replacingCode(text: string, { text: code, slips }: CorrectedLine): Correction {
   const from = text.search(/\S/);
   const comment = text.indexOf('//');
   return comment < 0
-    ? { from, to: text.trimEnd().length, text: code }
-    : { from, to: comment + '//'.length, text: `${code} #` };
+    ? { from, to: text.trimEnd().length, text: code, slips }
+    : { from, to: comment + '//'.length, text: `${code} #`, slips };
 }
 
 /** Describes a syntax error in an execution with a name, a run, a range or a variable. */
@@ -107,19 +110,24 @@ export function unexpectedInPattern(
       `write either the name ${name} or the execution; a label goes in a # comment`,
       `to keep both, write "${equation}"`,
     );
-    return { diagnostic, correction: { from: textAt, to: textAt + text.length, text: equation } };
+    const span = { from: textAt, to: textAt + text.length };
+    return { diagnostic, correction: { ...span, text: equation, slips: ['name without ='] } };
   }
   const { typed, from } = typedSpan(line, column - 1);
   const found = line.text.length < column ? 'the end of the line' : quote(typed.slice(from));
   const at = typedPosition(line, column - 1);
   const lookalike = /^[^\0-\x7f]/.test(line.text.slice(column - 1)) && lookalikeIn(typed[from]!);
-  if (lookalike) return { diagnostic: diagnosticOf('format.syntax', at, lookalike.message) };
+  if (lookalike) return { diagnostic: diagnosticOf('format.syntax', at, lookalike.message, hint) };
 
   const meant = withSubscripts(line.text, column - 1);
-  const advice = meant ? `write indices as subscripts: ${quote(meant)}` : hint;
+  const advice = meant
+    ? `write indices as subscripts: ${quote(meant)}`
+    : (bareProcessHint(line.text, column - 1) ?? hint);
   return {
     diagnostic: diagnosticOf('format.syntax', at, `expected ${expected}, found ${found}`, advice),
-    correction: meant ? { from: line.indent, to: line.text.length, text: meant } : undefined,
+    correction: meant
+      ? { from: line.indent, to: line.text.length, text: meant, slips: ['bracketed index'] }
+      : undefined,
   };
 }
 
@@ -172,7 +180,28 @@ function roundHint(text: string, offset: number): string | undefined {
   const [before, after] = [text.slice(0, offset), text.slice(offset)];
   const example =
     failurePattern`p\d+${SIGN}$`.test(before) && corrected(`${before}1${after}`, true);
-  return example ? `add the round, as in "${example}"` : undefined;
+  return example ? `add the round, as in "${example.text}"` : undefined;
+}
+
+/** Gives both readings of a process after a list, as in `p0@2-p2 p3`. Only the user can choose. */
+function bareProcessHint(text: string, offset: number): string | undefined {
+  if (text.length > MAX_CORRECTION_LENGTH) return undefined;
+  const withList = String.raw`(${PROCESS})(${SIGN}\w+)[:-]\S*[\w}]`;
+  const pattern = failurePattern`(${withList})((?:[\s,]+(?:${PROCESS})(?!\w|${SIGN}))+)`;
+  const match = [...text.matchAll(pattern)].find(
+    (candidate) => candidate.index <= offset && offset <= end(candidate),
+  );
+  if (match === undefined) return undefined;
+
+  const [, failure = '', sender, round, bare = ''] = match;
+  const processes = bare.split(/[\s,]+/).slice(1);
+  const longerList = [failure, ...processes].join(',');
+  const ownFailures = [failure, ...processes.map((process) => process + round)].join(' ');
+  const names = list(processes);
+  return (
+    `to add ${names} to ${sender}'s list, write "${longerList}"; ` +
+    `to let ${names} fail too, add a round, as in "${ownFailures}"`
+  );
 }
 
 /**
@@ -184,7 +213,7 @@ export function notALink(text: string, at: Position, typed = text): SyntaxAdvice
   const mistake = syntaxHintAt(text, text.search(/\S/))?.message;
   const fixed =
     !/^\d/.test(line) && isExecution(line)
-      ? line
+      ? { text: line, slips: [] }
       : (corrected(line, true) ?? corrected(`~${line}`, true));
   // A line is probably prose if it has a word before its first digit. A second model line is no
   // link either.
@@ -193,8 +222,11 @@ export function notALink(text: string, at: Position, typed = text): SyntaxAdvice
     const message = mistake ?? `expected a link, found ${found}`;
     return { diagnostic: diagnosticOf('format.syntax', at, message, hint) };
   }
-  const link = fixed && (/^[~≈]/.test(fixed) ? fixed : `~ ${fixed}`);
-  const hint = link ? `write "${link}"` : 'start the line with ~ and, optionally, its witness';
+  const link = fixed && {
+    text: /^[~≈]/.test(fixed.text) ? fixed.text : `~ ${fixed.text}`,
+    slips: [...fixed.slips, 'missing ~'],
+  };
+  const hint = link ? `write "${link.text}"` : 'start the line with ~ and, optionally, its witness';
   return {
     diagnostic: diagnosticOf('format.syntax', at, mistake ?? `expected "~" before ${found}`, hint),
     correction: link ? replacingCode(text, link) : undefined,
@@ -287,7 +319,7 @@ const MISTAKES: readonly KnownMistake[] = [
     write: '$1$2,$3',
   },
   {
-    pattern: failurePattern`,\s+(p\d+)(?!\d)(?!${FAILS})`,
+    pattern: failurePattern`(?<=p\d+|${SIGN}\d+[:-][\d,]+),\s+(p\d+)(?!\d)(?!${FAILS})`,
     say: ([, p]) => `unexpected space between the comma and ${p}`,
     write: ',$1',
   },
@@ -297,7 +329,7 @@ const MISTAKES: readonly KnownMistake[] = [
     write: without(/\D/g),
   },
   {
-    pattern: /~\s+(p\d+)/g,
+    pattern: failurePattern`~\s+(p\d+)(?!\d|${SIGN})`,
     say: ([, p]) => `unexpected space between ~ and ${p}`,
     write: '~$1',
   },
@@ -347,6 +379,8 @@ function end({ 0: found, index }: RegExpExecArray): number {
   return index + found.length;
 }
 
+type CorrectedLine = Pick<Correction, 'text' | 'slips'>;
+
 /** Fixing one slip can reveal another. */
 const MAX_PASSES = 4;
 
@@ -354,22 +388,32 @@ const MAX_PASSES = 4;
  * Returns the line with common slips fixed, or undefined if it still does not parse. The witness is
  * dropped if the line cannot have one.
  */
-function corrected(line: string, mayBeLink: boolean): string | undefined {
+function corrected(line: string, mayBeLink: boolean): CorrectedLine | undefined {
   if (line.length > MAX_CORRECTION_LENGTH) return undefined;
-  let text = withoutLookalikes(line).replace('≈', '~');
-  for (let pass = 0; pass < MAX_PASSES; pass++) text = rewritten(text);
+
+  const plain = withoutLookalikes(line);
+  const slips = plain === line ? [] : ['look-alike'];
+  let text = plain.replace('≈', '~').trim();
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    const rewrite = rewritten(text);
+    text = rewrite.text;
+    slips.push(...rewrite.slips);
+  }
+
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseTyped(execution).kind !== 'parsed') return undefined;
   const sign = line.includes('≈') ? link.replace('~', '≈') : link;
-  return `${mayBeLink ? sign : ''}${execution}`.replace(/\s+/g, ' ');
+  return { text: `${mayBeLink ? sign : ''}${execution}`.replace(/\s+/g, ' '), slips };
 }
 
-function rewritten(line: string): string {
-  const written = MISTAKES.reduce(
-    (text, { pattern, write }) =>
-      // The overloads of replaceAll accept a string or a function, but not their union.
-      write === undefined ? text : text.replaceAll(pattern, write as string),
-    line,
-  );
-  return written.replace(/#.*/, '').trim();
+function rewritten(line: string): CorrectedLine {
+  let text = line;
+  const slips: string[] = [];
+  for (const { pattern, write } of MISTAKES) {
+    // The overloads of replaceAll accept a string or a function, but not their union.
+    const written = write === undefined ? text : text.replaceAll(pattern, write as string);
+    if (written !== text) slips.push(pattern.source);
+    text = written;
+  }
+  return { text: text.replace(/#.*/, '').trim(), slips };
 }

@@ -162,7 +162,8 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
   }
 
   #element(bytes: Uint8Array, at: Position): ReadResult | undefined {
-    if (bytes.length === 0) return invalid('format.syntax', at, 'expected an execution');
+    if (bytes.length === 0)
+      return invalid('format.syntax', at, 'expected an execution', 'remove the extra comma');
     if (this.#model) return this.#execution(bytes, 0, bytes.length, at);
     this.#pendingBytes.add(bytes);
     const end = this.#pendingBytes.length;
@@ -226,6 +227,7 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
         'format.syntax',
         at,
         `unexpected text after the ${this.#isDocument ? 'document' : 'header'}`,
+        this.#isDocument ? 'delete that text' : 'put each execution on a line of its own',
       );
     }
     return this.#execution(bytes, start, end, { line, column: 1 }, isScanned);

@@ -1,3 +1,4 @@
+import { FAILURE_SIGN } from '../../../model/failures/omissions.js';
 import { INDEX_TERM } from '../../../model/notation/index-expression.js';
 import { NAME_LETTER, plainLetter } from '../../../model/notation/letters.js';
 import { SCRIPT_LETTERS } from '../../../model/notation/math-alphabets.js';
@@ -129,6 +130,11 @@ export const MARKUP: readonly { readonly message: string; readonly rules: readon
     rules: [spelling(sign, '')],
   })),
   { message: TABLE_NOTE, rules: [[/^\s*\|.*/gs, tableRow]] },
+  {
+    message: 'ignored the space before a witness',
+    // A process that fails is no witness, but the start of an execution that lacks its inputs.
+    rules: [rule(String.raw`(?<=[~≈])\s+(?=(?:${PROCESS})(?!\w|\s*${FAILURE_SIGN}))`, () => '')],
+  },
   {
     message: 'a list marker was skipped',
     rules: [

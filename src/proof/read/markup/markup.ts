@@ -146,4 +146,4 @@ const NAME_OR_OTHER = new RegExp(
 );
 
 /** The usual lines of a chain, which no rule would change. */
-const UNMARKED = /^(?!.*~~| *\d+:) *(?:[~\d][\dp @:,!?/~-]*)?$/;
+const UNMARKED = /^(?!.*~(?:~| +p)| *\d+:) *(?:[~\d][\dp @:,!?/~-]*)?$/;

@@ -116,7 +116,7 @@ function visitTokens(text: string, visitor: JSONVisitor): void {
 }
 
 function syntaxFault(kind: string, text: string, offset: number, length: number): JsonFault {
-  const fault = (at: number, words: string, hint?: string): JsonFault =>
+  const fault = (at: number, words: string, hint: string): JsonFault =>
     new JsonFault(at, 'format.syntax', `invalid JSON: ${words}`, hint);
   const token = text.slice(offset, offset + length);
   const end = offset + length;
@@ -130,13 +130,18 @@ function syntaxFault(kind: string, text: string, offset: number, length: number)
   if (kind === 'InvalidEscapeCharacter' || kind === 'InvalidUnicode')
     return fault(offset, `invalid escape in ${quote(token)}`, 'write a backslash as \\\\');
   if (length === 0 || (kind.startsWith('UnexpectedEnd') && end >= text.length))
-    return fault(text.trimEnd().length, 'unexpected end of input');
+    return fault(
+      text.trimEnd().length,
+      'unexpected end of input',
+      'close every bracket and string',
+    );
   return fault(offset, `unexpected ${quote(token)}`, hintFor(token, text.slice(0, offset)));
 }
 
 /** Suggests a fix for syntax from a JSON dialect, such as comments or trailing commas. */
-function hintFor(token: string, before: string): string | undefined {
+function hintFor(token: string, before: string): string {
   if (/^[}\]]/.test(token) && before.trimEnd().endsWith(',')) return 'remove the trailing comma';
   if (/^[/#]/.test(token)) return 'remove the comment, which JSON does not allow';
-  return /^['“”„‘’]/.test(token) ? 'use straight double quotes' : undefined;
+  if (/^['“”„‘’]/.test(token)) return 'use straight double quotes';
+  return 'check the quotes, commas, colons and brackets up to here';
 }

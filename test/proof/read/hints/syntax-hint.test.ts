@@ -47,6 +47,8 @@ const SLIPS: readonly (readonly [line: string, column: number, message: string])
   ['~p1 000 p0@1-p1-p2', 16, 'separate the processes in -p1-p2 with commas: -p1,p2'],
   ['~p1 000 p0@1-p1,  p12', 17, 'unexpected space between the comma and p12'],
   ['~p1 000 p0@1, p10@1', 13, 'expected a space and a crash, as in "p0@1-p2", found ", p10@1"'],
+  ['~p1 000, p0 crashes', 8, 'expected a space and a crash, as in "p0@1-p2", found ", p0 crashes"'],
+  ['~ p0@1', 3, 'expected the inputs, one digit per process, as in "011", found "p0@1"'],
   ['~p1 0 0 0', 7, 'the inputs "0 0 0" must be written without separators'],
   ['~p1  0, 0, 0', 7, 'the inputs "0, 0, 0" must be written without separators'],
   ['~p1 0 00', 7, 'expected a crash, as in "p0@1-p2", found "00"'],
@@ -103,6 +105,15 @@ test.each([
     ]);
   },
 );
+
+test.each(['~ p1', '~\tp_1', '≈  P1'])('%j names the witness p1 without --strict', async (sign) => {
+  const check = (line: string) =>
+    sameview('check - --claim similar', { stdin: `n=3 f=1\n000\n${line}\n` });
+  const valid = await check(`${sign} 000 p0@1-p2`);
+  expect(valid.exit).toBe(0);
+  expect(valid.stderr).toContain('ignored the space before a witness');
+  expect((await check(`${sign} 000 p0@1-p1`)).stdout).toContain('p1 can distinguish');
+});
 
 test('too few inputs give an error about the input count, not an unknown process', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 00 p0@1-p2\n';
@@ -180,10 +191,17 @@ describe('the correction hint for an execution with a syntax error', () => {
     expect(hintFor(execution, line)).toBe(`write "${meant}"`);
   });
 
-  test.each(['p0@1-p2', '000 p0', '000 crash', '000 p0@1-p2 p1'])(
+  test.each(['p0@1-p2', '000 p0', '000 crash'])(
     'is omitted if the intended execution is ambiguous: %s',
     (text) => expect(hintFor(text)).toBe('no idea'),
   );
+
+  test.each([
+    ['0000 p0@2-p2 p3', 'p0@2-p2,p3', 'p0@2-p2 p3@2'],
+    ['00000 p0@1:p1 p2 p3 p4@2', 'p0@1:p1,p2,p3', 'p0@1:p1 p2@1 p3@1'],
+  ])('gives both readings of a process after the list in %s', (text, ...readings) => {
+    expect(hintFor(text)?.match(/(?<=")p[^"]*/g)).toEqual(readings);
+  });
 
   test.each(Object.values(OMISSION_SIGNS))('also works for the failure operator %s', (sign) => {
     expect(hintFor(`000 p0 ${sign} 1 - 1`)).toBe(`write "000 p0${sign}1-p1"`);
