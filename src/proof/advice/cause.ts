@@ -18,7 +18,7 @@ export interface FaultCause {
   readonly needsChange?: true;
   /** The processes of which the hint asks to restore one. A plan must then do that first. */
   readonly toRestore?: readonly number[];
-  /** Set if no edit can help, so that any fix would lead away from the proof. */
+  /** Set if no other edit can help, so that any guess would lead away from the proof. */
   readonly isBeyondFix?: true;
 }
 

@@ -17,13 +17,14 @@ import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, draftOf, type FaultyDraft } from '../fix/draft.js';
+import { asksForBound } from '../requirements/requirements.js';
 import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
 import { leftoverCrashCause } from './leftover-crash.js';
 import { colonCause } from './list-sign.js';
 import { modelLetterCause } from './model-letter.js';
-import { numberingCause } from './numbering.js';
-import { fewerRoundsCause, noProofCause } from './other-size.js';
+import { numberingCause, roundNumberingCause } from './numbering.js';
+import { fewerRoundsCause, modelLineCause, noProofCause, tooFewRoundsCause } from './other-size.js';
 import { forgottenReceiverCause, withReceiverAsWitness } from './receivers.js';
 import { reversedInputsCause } from './reversed-inputs.js';
 import { secondCrashCause } from './second-crash.js';
@@ -42,6 +43,12 @@ export async function causesOf(
   const noProof = once(() => whyNoProof(model!) ?? whySolvable(model!));
   const firstDraft = lines.length > 0 ? draftOf(checked, faulty.faults[0]) : undefined;
 
+  const deadEndCause = (fault: ChainFault): FaultCause | undefined => {
+    const hint = deadEndHint(fault, { model: model!, requirements, first, noProof });
+    const isInVain = hint !== undefined && asksForBound(requirements) && noProof() !== undefined;
+    return isInVain ? { hint, isBeyondFix: true } : plainCause(hint);
+  };
+
   const causeOf = async (fault: ChainFault, isFirst: boolean): Promise<FaultCause | undefined> => {
     const draft = isFirst ? firstDraft : undefined;
     const ofText = draft && (await causeInWholeText(draft));
@@ -53,7 +60,7 @@ export async function causesOf(
         plainCause(fault.sides && stillCrashedHint(fault.sides, first)) ??
         ofText
       );
-    const deadEnd = plainCause(deadEndHint(fault, { model: model!, requirements, first, noProof }));
+    const deadEnd = deadEndCause(fault);
     if (isFirst && mayLackLink({ code: codeOf(fault) }))
       return deadEnd ?? ofLetter() ?? breakOffCause(statements, lines);
     const numbering = draft && (await numberingCause(draft, renumbering));
@@ -65,7 +72,13 @@ export async function causesOf(
       withReceiverAsWitness(linkCause(fault, checked), fault, checked)
     );
   };
-  return Promise.all(faulty.faults.map((fault, i) => causeOf(fault, i === 0)));
+
+  // A wrong model line comes before any other cause, because every step is read in its model.
+  const [firstFault, ...others] = faulty.faults;
+  return Promise.all([
+    (firstDraft && modelLineCause(firstDraft)) ?? causeOf(firstFault, true),
+    ...others.map((fault) => causeOf(fault, false)),
+  ]);
 }
 
 /** A cause whose hint contradicts no edit. */
@@ -79,6 +92,8 @@ async function causeInWholeText(draft: FaultyDraft): Promise<FaultCause | undefi
     secondCrashCause(draft) ??
     unknownProcessCause(draft) ??
     (await noProofCause(draft)) ??
+    (await tooFewRoundsCause(draft)) ??
+    roundNumberingCause(draft) ??
     (await fewerRoundsCause(draft)) ??
     (await colonCause(draft)) ??
     leftoverCrashCause(draft) ??

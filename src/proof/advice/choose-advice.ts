@@ -161,12 +161,13 @@ async function fixFor(
   diagnosis: Diagnosis,
   { searchesFix, errorIndex = 0 }: AdviceRequest,
 ): Promise<ErrorEdit | undefined> {
-  if (!searchesFix || diagnosis.causes[errorIndex]?.isBeyondFix) {
+  if (!searchesFix) {
     return undefined;
   }
 
   const { surplusStepsFix } = await import('./surplus-steps.js');
-  const surplus = errorIndex === 0 ? await surplusStepsFix(diagnosis.shown) : undefined;
+  const mayHaveSurplus = errorIndex === 0 && !diagnosis.causes[0]?.isBeyondFix;
+  const surplus = mayHaveSurplus ? await surplusStepsFix(diagnosis.shown) : undefined;
   if (surplus) {
     return { kind: 'surplus-steps', error: { ...diagnosis.diagnostics[0], ...surplus } };
   }

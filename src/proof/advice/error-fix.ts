@@ -31,8 +31,8 @@ export async function errorFix(
 
   const hinted = await tryHint(shown, fault, cause);
   // Edits that are a second choice may hide a typo, so the search runs even if they succeed.
-  if (hinted?.completesProof && !cause?.isSecondChoice) {
-    return withHintedFix(diagnostic, hinted);
+  if (cause?.isBeyondFix || (hinted?.completesProof && !cause?.isSecondChoice)) {
+    return hinted && withHintedFix(diagnostic, hinted);
   }
 
   const searched = await findFix(shown, fault, { needsChange: cause?.needsChange });
@@ -66,7 +66,7 @@ async function tryHint(
     return undefined;
   }
 
-  const edits = cause?.edits ?? remedyEdits(draft);
+  const edits = cause?.edits ?? (await remedyEdits(draft));
   if (edits === undefined) {
     return undefined;
   }

@@ -1,5 +1,8 @@
-import { type FaultyDraft, lineNamingPn, tokensOf } from '../fix/draft.js';
-import { countsFromOne, statingFirst } from '../fix/numbering.js';
+import type { FixEdit } from '../../support/input/diagnostic.js';
+import { codeOf } from '../faults/faults.js';
+import { type FaultyDraft, lineNamingPn, settingField, tokensOf } from '../fix/draft.js';
+import { countsFromOne } from '../fix/numbering.js';
+import { OwnNotation } from '../fix/own-notation.js';
 import type { FaultCause } from './cause.js';
 
 /**
@@ -28,6 +31,44 @@ export async function numberingCause(
   const hint = `this chain never names p0, and seems to count from p1; ${remedy}`;
   // Without a model line, the numbering is an option, which no edit can set.
   return modelLine
-    ? { hint, edits: [statingFirst(lines, modelLine, 1)], needsChange: true, mayLeaveError: true }
+    ? {
+        hint,
+        edits: [settingField(lines, modelLine, 'first', 1)],
+        needsChange: true,
+        mayLeaveError: true,
+      }
     : { hint, needsChange: true, isBeyondFix: true };
+}
+
+/** The author counts rounds from 0, or counts on through the chain although there is only one. */
+export function roundNumberingCause(draft: FaultyDraft): FaultCause | undefined {
+  const { fault, model, at } = draft;
+  if (codeOf(fault) !== 'execution.round-range' || at.variables) return undefined;
+
+  const edits = existingRoundEdits(draft);
+  if (countsRoundsFromZero(draft)) {
+    const hint = 'rounds count from 1, so the first one is round 1; add 1 to every round';
+    return { hint, edits, needsChange: true };
+  }
+
+  // A single round that is too late may be a typo, which is left to the search.
+  if (model.rounds !== 1 || edits.length < 2) return undefined;
+  const hint = 'every execution has only round 1, so use that round for every failure';
+  return { hint, edits, needsChange: true };
+}
+
+/** The edits that make every round of a draft one of its model's. */
+export function existingRoundEdits(draft: FaultyDraft): readonly FixEdit[] {
+  const notation = new OwnNotation(draft);
+  const shift = countsRoundsFromZero(draft) ? 1 : 0;
+  return tokensOf(draft, 'round').flatMap((token) => {
+    const written = Number(token.text);
+    const round = Math.min(Math.max(written + shift, 1), draft.model.rounds);
+    return Number.isNaN(written) || round === written ? [] : notation.edit(token, `${round}`);
+  });
+}
+
+function countsRoundsFromZero(draft: FaultyDraft): boolean {
+  const rounds = tokensOf(draft, 'round').map(({ text }) => Number(text));
+  return rounds.includes(0) && rounds.every((round) => round < draft.model.rounds);
 }

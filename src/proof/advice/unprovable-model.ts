@@ -2,7 +2,7 @@ import { modelFault } from '../../kernel/model/model.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import type { RejectedChain } from '../check/checked-chain.js';
 import type { ChainFault } from '../faults/faults.js';
-import { explainRequirement } from '../requirements/requirements.js';
+import { asksForBound, explainRequirement } from '../requirements/requirements.js';
 
 /** If the required model has no proof, returns a hint that does not ask for a chain in it. */
 export function unprovableModelHint(
@@ -11,9 +11,8 @@ export function unprovableModelHint(
 ): string | undefined {
   if (fault.kind !== 'demand' || fault.fault.code !== 'claim.model') return undefined;
 
-  const { claim, from, to, model } = requirements;
-  const required = { ...fault.fault.found, ...model };
-  const asksForLess = claim === 'similar' || (from && to);
-  const noProof = asksForLess || modelFault(required) ? undefined : whyNoProof(required);
+  const required = { ...fault.fault.found, ...requirements.model };
+  const noProof =
+    asksForBound(requirements) && !modelFault(required) ? whyNoProof(required) : undefined;
   return noProof && explainRequirement(fault.fault, requirements, first, noProof).hint;
 }

@@ -6,7 +6,7 @@ import { isConstructive, separation } from '../../similarity/connect/critical-ro
 import { whySeparate } from '../../similarity/connect/explain.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { capitalize } from '../../support/text/capitalize.js';
-import type { ChainRequirements } from '../requirements/requirements.js';
+import { asksForBound, type ChainRequirements } from '../requirements/requirements.js';
 import { keepsView } from './explain-rejection.js';
 import { type ChainFault, codeOf } from './faults.js';
 
@@ -26,16 +26,10 @@ const NO_CHAIN = 'no chain connects these executions, so more links cannot help'
  */
 export function deadEndHint(
   fault: ChainFault,
-  {
-    model,
-    requirements: { claim, from, to },
-    first,
-    noProof: why = () => whyNoProof(model),
-  }: DeadEndQuestion,
+  { model, requirements, first, noProof: why = () => whyNoProof(model) }: DeadEndQuestion,
 ): string | undefined {
   if (fault.kind !== 'rejected' && codeOf(fault) !== 'claim.gap') return undefined;
-  const asksForLess = claim === 'similar' || (from && to);
-  const noProof = asksForLess ? undefined : why();
+  const noProof = asksForBound(requirements) ? why() : undefined;
   if (fault.kind !== 'rejected') return noProof;
   const { fault: cause, before, execution } = fault.rejected;
   if (['claim.start', 'claim.end', 'execution.too-many-crashes'].includes(cause.code))

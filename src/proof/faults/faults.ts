@@ -85,6 +85,11 @@ export function isForbiddenGap(fault: ChainFault): boolean {
   return codeOf(fault) === 'claim.gap' || (fault.kind === 'rejected' && fault.isGap === true);
 }
 
+/** Whether a fault is an error in a step, and not a gap or a missed requirement. */
+export function isFalseStep(fault: ChainFault): boolean {
+  return !codeOf(fault).startsWith('claim.') && !isForbiddenGap(fault);
+}
+
 /** What a chain can lack although none of its steps is false. */
 export type Lack = 'gap' | 'ends';
 

@@ -1,3 +1,4 @@
+import type { Model } from '../../kernel/model/model.js';
 import { parseClause } from '../../model/notation/clause.js';
 import { patternTokens } from '../../model/notation/parse-pattern.js';
 import type { NotationToken } from '../../model/notation/token.js';
@@ -37,6 +38,8 @@ export interface DraftTerm {
 export interface DraftTerms {
   readonly terms: readonly DraftTerm[];
   readonly modelLine: ModelLine | undefined;
+  /** The model in which the text is read. Undefined if it has no valid one. */
+  readonly model: Model | undefined;
 }
 
 /** Splits a chain's text into terms and tokens, in whichever spelling it is. */
@@ -53,7 +56,11 @@ export function draftTerms(lines: readonly string[], source: CheckedSource): Dra
   // The reader would remove colour codes, and so shift the columns.
   const text = lines.join('\n').replace(/\x1b\[[\d;]*m/g, ({ length }) => ' '.repeat(length));
   if (!reader.write(bytesOf(`${text}\n`))) reader.end();
-  return { terms: grammar.terms, modelLine: grammar.statedModel };
+  return {
+    terms: grammar.terms,
+    modelLine: grammar.statedModel,
+    model: grammar.body?.definitions.model,
+  };
 }
 
 /** The index of the term that a position is in, or −1 if it is above the first term. */

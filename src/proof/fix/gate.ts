@@ -1,5 +1,6 @@
 import { type Model, modelFault } from '../../kernel/model/model.js';
 import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { once } from '../../support/collections/lazy.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines, fixOf } from '../../support/input/fix.js';
@@ -8,8 +9,8 @@ import type { Reading } from '../../support/input/reading.js';
 import { checkChain } from '../check/check-chain.js';
 import type { CheckedChain, CheckedSource } from '../check/checked-chain.js';
 import type { ChainCheckOptions } from '../check/options.js';
-import { codeOf } from '../faults/faults.js';
-import { suppliedModel } from '../requirements/requirements.js';
+import { type ChainFault, codeOf } from '../faults/faults.js';
+import { asksForBound, suppliedModel } from '../requirements/requirements.js';
 import { readStatements } from '../statements/read-statements.js';
 import { FixBudget } from './budget.js';
 import { codeIn } from './draft.js';
@@ -23,11 +24,15 @@ interface EditedChain {
   readonly source: CheckedSource;
   readonly lines: readonly string[];
   readonly model: Model;
+  /** The error that the edit is for, if there is one. */
+  readonly fault?: ChainFault;
 }
 
 /** Why an edit may not be offered. */
 export type Objection =
   | { readonly kind: 'loses-comment' | 'skipped' | 'vacuous' }
+  /** The edited text would aim at a bound that no chain can prove. */
+  | { readonly kind: 'unprovable' }
   /** The author counts from p1, and the edit names p0. */
   | { readonly kind: 'names-p0' }
   /** The author takes n, f or r for a variable, and the edit shifts it to fit its fixed value. */
@@ -53,7 +58,7 @@ export class EditGate {
   readonly #asked = once(() => this.#askedSizes());
   readonly #draft = once(() => draftTerms(this.chain.lines, this.chain.source));
   readonly #mistakenLetter = once(() => mistakenLetter(this.#draft(), this.chain.model));
-  readonly #countsFromOne = once(() => countsFromOne({ ...this.chain, ...this.#draft() }));
+  readonly #countsFromOne = once(() => countsFromOne({ ...this.#draft(), ...this.chain }));
   /** The other sizes share a budget, because a range may have a thousand of them. */
   readonly #budget = new FixBudget();
 
@@ -88,6 +93,7 @@ export class EditGate {
     const editedDraft = draftTerms(edited, source);
     const objection =
       objectionToText(lines, edits, input.reading) ??
+      this.#objectionToModel(editedDraft) ??
       (await this.#objectionToNotation(edits, editedDraft));
     if (objection) return objection;
 
@@ -100,6 +106,14 @@ export class EditGate {
         return { kind: 'harms', model: size.model };
     }
     return this.#objectionInRange(edited);
+  }
+
+  /** Where the bound cannot be proven, an edit may only make the text readable. */
+  #objectionToModel({ model = this.chain.model }: DraftTerms): Objection | undefined {
+    const { source, fault } = this.chain;
+    const isRespelling = fault !== undefined && codeOf(fault) === 'format.syntax';
+    const isInVain = asksForBound(source.options.requirements ?? {}) && whyNoProof(model);
+    return isInVain && !isRespelling ? { kind: 'unprovable' } : undefined;
   }
 
   /** An edit must not rely on a meaning of the notation that its author evidently does not use. */

@@ -1,12 +1,10 @@
-import type { FixEdit } from '../../support/input/diagnostic.js';
-import type { ModelLine } from '../../support/input/header.js';
 import { checkAgain } from '../check/check-again.js';
 import type { CheckedSource } from '../check/checked-chain.js';
-import { type ChainFault, codeOf, isForbiddenGap } from '../faults/faults.js';
-import { codeIn, inserting, tokenNamingPn, tokensOf } from './draft.js';
+import { isFalseStep } from '../faults/faults.js';
+import { tokenNamingPn, tokensOf } from './draft.js';
 import type { DraftTerms } from './draft-terms.js';
 
-interface NumberedDraft extends DraftTerms {
+interface NumberedDraft extends Omit<DraftTerms, 'model'> {
   readonly source: CheckedSource;
   readonly model: { readonly n: number };
 }
@@ -29,16 +27,6 @@ export async function countsFromOne(draft: NumberedDraft): Promise<boolean> {
 
 export function mentionsOfP0(draft: Pick<DraftTerms, 'terms'>): number {
   return tokensOf(draft, 'process', 'witness').filter(({ text }) => text === '0').length;
-}
-
-/** The edit that adds `first` to a model line which lacks it. */
-export function statingFirst(
-  lines: readonly string[],
-  modelLine: ModelLine,
-  first: number,
-): FixEdit {
-  const { line } = modelLine.at('first');
-  return inserting(line, codeIn(lines[line - 1]).length, ` first=${first}`);
 }
 
 /**
@@ -67,8 +55,4 @@ async function falseSteps(source: CheckedSource, first: number): Promise<number 
   const { faults, more } = checked.faulty;
   if (faults.some(({ kind }) => kind === 'unreadable')) return undefined;
   return faults.filter(isFalseStep).length + more;
-}
-
-function isFalseStep(fault: ChainFault): boolean {
-  return !codeOf(fault).startsWith('claim.') && !isForbiddenGap(fault);
 }

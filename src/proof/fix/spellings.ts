@@ -1,20 +1,22 @@
 import { editedLines } from '../../support/input/fix.js';
 import { closest } from '../../support/text/closest.js';
-import { codeIn, type FaultyDraft, type FixCandidate, inserting, replacing } from './draft.js';
+import {
+  type FaultyDraft,
+  type FixCandidate,
+  inserting,
+  replacing,
+  settingField,
+} from './draft.js';
 import type { DraftSpan, DraftTerm } from './draft-terms.js';
 import { draftTerms } from './draft-terms.js';
-import { statingFirst } from './numbering.js';
 import type { OwnNotation } from './own-notation.js';
 import { nameLetters, swappedIndices } from './slips.js';
 
 /** The ~ that a line lacks, or the names that an unknown letter may have been meant as. */
 export function otherSpellings(notation: OwnNotation): readonly FixCandidate[] {
-  const { fault, at, terms, failing } = notation.draft;
+  const { fault, terms, failing } = notation.draft;
   if (fault.kind !== 'unreadable' || fault.diagnostic.code !== 'format.syntax') return [];
-  if (fault.startsPiece) {
-    const question = 'did you mean to start this line with ~?';
-    return [{ edits: [inserting(at.line, at.column - 1, '~ ')], question }];
-  }
+  if (fault.startsPiece) return missingSigns(notation.draft);
   const word = unreadWord(terms[failing]!);
   if (word && /^(let|define)$/i.test(word.typed)) {
     const question = `did you mean a definition, which needs no "${word.typed}"?`;
@@ -26,6 +28,19 @@ export function otherSpellings(notation: OwnNotation): readonly FixCandidate[] {
     const edit = notation.edit({ ...word, kind: 'letter', text: word.typed }, letter);
     return { edits: [edit], question: `did you mean ${edit.text} instead of ${word.typed}?` };
   });
+}
+
+/** Adds a ~ to every later line that is only an execution, or else just to the failing line. */
+function missingSigns({ at, terms, failing }: FaultyDraft): readonly FixCandidate[] {
+  const edit = inserting(at.line, at.column - 1, '~ ');
+  const single = { edits: [edit], question: 'did you mean to start this line with ~?' };
+
+  // An execution that a sign follows may start a piece.
+  const isAlone = ({ sign, tokens }: DraftTerm, index: number): boolean =>
+    index > failing && !sign && !terms[index + 1]?.sign && tokens[0]?.kind === 'input';
+  const later = terms.filter(isAlone).map(({ body }) => inserting(body.line, body.from, '~ '));
+  const all = { edits: [edit, ...later], question: 'did you mean to start these lines with ~?' };
+  return later.length > 0 ? [all, single] : [single];
 }
 
 const WORDS: readonly string[] = ['alpha', 'beta', 'sim', 'approx'];
@@ -63,13 +78,8 @@ function otherNumbering({ lines, modelLine, checked }: FaultyDraft): readonly Fi
   const stated = modelLine?.number('first');
   // Whoever writes the default, first=0, has thought about the numbering.
   if (modelLine === undefined || stated === 0) return [];
-  const { line, column } = modelLine.at('first');
-  const code = codeIn(lines[line - 1]);
   const other = 1 - checked.first;
-  const from = code.indexOf('1', column);
-  const edit = stated
-    ? replacing({ line, from, to: from + 1 }, '0')
-    : statingFirst(lines, modelLine, other);
+  const edit = settingField(lines, modelLine, 'first', other);
   const question = `did you number the processes from p${other}, and mean first=${other}?`;
   return [{ edits: [edit], question, mustComplete: other === 0 }];
 }

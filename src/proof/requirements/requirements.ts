@@ -72,6 +72,11 @@ export interface ChainRequirements {
   readonly lastMessages?: Execution | undefined;
 }
 
+/** Whether a chain is meant to prove the bound, because the user has not asked for less. */
+export function asksForBound({ claim, from, to }: ChainRequirements): boolean {
+  return claim !== 'similar' && !(from && to);
+}
+
 /** A requirement that a chain misses, even though its links may be valid. */
 export type RequirementFault = {
   readonly path: Path;

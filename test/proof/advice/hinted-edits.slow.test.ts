@@ -60,6 +60,27 @@ law(
   if (premise(text !== undefined)) expect(fixed(lines, error)[row]).toBe(text + comment);
 });
 
+test.each(MISSPELLINGS.map((misspell) => [misspell('~p1 000 p0@1:p1'), misspell] as const))(
+  'one fix corrects every line that has the slip in %s',
+  async (_, misspell) => {
+    const lines = PROOFS.plain.map((line, row) => (row > 1 ? misspell(line) : line));
+    expect(fixed(lines, await errorIn(lines))).toEqual(PROOFS.plain);
+  },
+);
+
+test('one fix corrects a slip several times in a line, and leaves other slips alone', async () => {
+  const other = '~ 0000 p0@round 1';
+  const lines = ['n=4 f=1', '0000 ~ 0000 p0@1-3 ~ 0000 p0@1-2,3', other];
+  const meant = ['n=4 f=1', '0000 ~ 0000 p0@1-p3 ~ 0000 p0@1-p2,p3', other];
+  expect(fixed(lines, await errorIn(lines))).toEqual(meant);
+});
+
+test('one fix adds the ~ to every line that is only an execution', async () => {
+  const meant = PROOFS.plain.map((line) => line.replace(/~p\d/, '~'));
+  const lines = meant.map((line) => line.replace('~ ', ''));
+  expect(fixed(lines, await errorIn(lines))).toEqual(meant);
+});
+
 test.each([
   ['α^0 0000', 'α^0 = 0000'],
   ['X(k) := 1^k 0^{n-k}', 'X_{k} := 1^k 0^{n-k}'],
