@@ -18,6 +18,8 @@ export interface FaultCause {
   readonly needsChange?: true;
   /** The processes of which the hint asks to restore one. A plan must then do that first. */
   readonly toRestore?: readonly number[];
+  /** Whether the planner can add the lines that the hint asks for, one at a time. */
+  readonly hasNextLine?: boolean;
   /** Set if no other edit can help, so that any guess would lead away from the proof. */
   readonly isBeyondFix?: true;
 }

@@ -17,6 +17,8 @@ import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, draftOf, type FaultyDraft } from '../fix/draft.js';
+import { describeAction } from '../next/describe.js';
+import { firstGoalOfBigStep } from '../next/first-goal.js';
 import { asksForBound } from '../requirements/requirements.js';
 import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
@@ -69,7 +71,7 @@ export async function causesOf(
       deadEnd ??
       ofText ??
       plainCause(unprovableModelHint(fault, checked)) ??
-      withReceiverAsWitness(linkCause(fault, checked), fault, checked)
+      withReceiverAsWitness(await causeInLink(fault, checked, draft), fault, checked)
     );
   };
 
@@ -116,6 +118,24 @@ function whySolvable(model: Model): string | undefined {
     throw error;
   }
   return `no chain can prove the bound for ${describeModel(model)}, because an algorithm exists`;
+}
+
+/** If the textbook's induction leads to a step that is too big, the remedy is its first goal. */
+async function causeInLink(
+  fault: ChainFault,
+  checked: RejectedChain,
+  draft: FaultyDraft | undefined,
+): Promise<FaultCause | undefined> {
+  const cause = linkCause(fault, checked);
+  const plan = draft && (await firstGoalOfBigStep(checked));
+  if (plan === undefined) return cause;
+
+  const { goal, purpose, hasNextLine } = plan;
+  const reason = cause?.reason;
+  const aim = purpose ? `, so that you can ${describeAction(purpose, checked)}` : '';
+  const remedy = `first ${describeAction(goal, checked)}${aim}`;
+  const hint = `${reason ?? 'this step is too big for one link'}; ${remedy}`;
+  return { hint, reason, hasNextLine };
 }
 
 function linkCause(fault: ChainFault, checked: RejectedChain): FaultCause | undefined {

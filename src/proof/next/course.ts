@@ -11,6 +11,8 @@ export interface Course {
   /** The crashes by round, and then by age. In the induction, each serves the one before it. */
   readonly stack: readonly StackedCrash[];
   readonly habits: Habits;
+  /** An execution that the author wants to reach. It decides the order where that is free. */
+  readonly waypoint?: Execution | undefined;
 }
 
 interface StackedCrash extends Crash {

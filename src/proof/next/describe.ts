@@ -42,10 +42,11 @@ function describeInputs({ inputsLeft: processes, hasOwnEnd }: NextStep, names: N
 
 /** Words a goal as an instruction with its reason. */
 function describeGoal(goal: ProofGoal, names: Names): string {
-  return actionOf(goal, names) + reasonOf(goal, names);
+  return describeAction(goal, names) + reasonOf(goal, names);
 }
 
-function actionOf(goal: ProofGoal, names: Names): string {
+/** Words a goal as an instruction, such as "silence p3 from round 2 on". */
+export function describeAction(goal: ProofGoal, names: Names): string {
   const process = processName(names, goal.process);
   switch (goal.kind) {
     case 'change-input':

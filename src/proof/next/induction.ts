@@ -1,6 +1,7 @@
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { crashRound, lossAt } from '../../model/failures/delivery.js';
 import { others } from '../../model/notation/notation.js';
 import type { Course, ListEnd } from './course.js';
 import type { ProofGoal } from './next-step.js';
@@ -51,9 +52,9 @@ class Induction {
       return;
     }
 
-    const { stack, habits } = this.course;
+    const { stack } = this.course;
     const left = inputsLeft(this.course);
-    const process = stack[0]?.process ?? pick(left, habits.inputs ?? 'lowest');
+    const process = stack[0]?.process ?? this.#nextInput(left);
     if (process !== undefined) {
       yield left.includes(process) ? this.#changeInput(process) : this.#restore(0, process);
     }
@@ -129,7 +130,7 @@ class Induction {
       return this.#restore(depth + 1, helper.process);
     }
 
-    const receiver = helper?.process ?? pick(receivers, this.#preferredEnd(kind));
+    const receiver = helper?.process ?? this.#nextReceiver(change);
     if (receiver === undefined) {
       // The process crashes only after it has sent every message that matters.
       return { goals: [], execution: this.#withCrash(process, undefined) };
@@ -191,6 +192,22 @@ class Induction {
     return this.course.stack.slice(0, depth).map(({ process }) => process);
   }
 
+  #nextInput(left: readonly number[]): number | undefined {
+    const { waypoint, target, habits } = this.course;
+    const candidates = waypoint
+      ? lowestBy(left, (process) => inputRank(waypoint, process, target))
+      : left;
+    return pick(candidates, habits.inputs ?? 'lowest');
+  }
+
+  #nextReceiver(change: MessageChange): number | undefined {
+    const { waypoint } = this.course;
+    const candidates = waypoint
+      ? lowestBy(change.receivers, (receiver) => receiverRank(waypoint, receiver, change))
+      : change.receivers;
+    return pick(candidates, this.#preferredEnd(change.kind));
+  }
+
   /** By default, the highest receiver loses its message first, and gets it back last. */
   #preferredEnd(kind: MessageChange['kind']): ListEnd {
     const { removals = 'highest', deliveries } = this.course.habits;
@@ -225,6 +242,37 @@ interface MessageChange extends Messages {
 
 function serving(goal: ProofGoal, move: Move): Move {
   return { ...move, goals: [goal, ...move.goals] };
+}
+
+/** To reach a waypoint, change its new inputs first, and then silence its most silent process. */
+function inputRank({ inputs, crashes }: Execution, process: number, target: number): number {
+  if (inputs[process] === target) {
+    return 0;
+  }
+  const crash = crashes.find((candidate) => candidate.process === process);
+  return crash ? crash.round * inputs.length + crash.reaches.length : Infinity;
+}
+
+/**
+ * To reach a waypoint, first change the messages that have changed there. A receiver that has
+ * crashed there is still being worked on, so it comes between those and the others.
+ */
+function receiverRank(waypoint: Execution, receiver: number, change: MessageChange): number {
+  const { kind, process, round } = change;
+  const isLost = lossAt(waypoint, { from: process, to: receiver, round }) !== undefined;
+  const hasChanged = isLost === (kind === 'remove');
+  if (crashRound(waypoint, receiver) < Infinity) {
+    return hasChanged ? 1 : 2;
+  }
+  return hasChanged ? 0 : 3;
+}
+
+function lowestBy(
+  processes: readonly number[],
+  rankOf: (process: number) => number,
+): readonly number[] {
+  const lowest = Math.min(...processes.map(rankOf));
+  return processes.filter((process) => rankOf(process) === lowest);
 }
 
 function pick(processes: readonly number[], end: ListEnd): number | undefined {

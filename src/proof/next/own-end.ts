@@ -10,11 +10,18 @@ const MAX_FOLLOWED_LINKS = 2000;
 /** Each link takes longer with more processes, so this limits the product of both. */
 const MAX_WORK = 40_000;
 
-/**
- * Returns the induction's next link if the induction passes through an end that the user has
- * named. The link has only the goals that are achieved by then.
- */
-export function planLinkTo(model: Model, start: Course, end: Execution): PlannedLink | undefined {
+/** The first link on the way to an execution. It has only the goals that are achieved by then. */
+export interface LinkTowardsEnd extends PlannedLink {
+  /** The goals that are achieved before the last link, and so are less than the whole way. */
+  readonly earlyGoals: readonly ProofGoal[];
+}
+
+/** Returns the induction's next link if the induction passes through an execution. */
+export function planLinkTo(
+  model: Model,
+  start: Course,
+  end: Execution,
+): LinkTowardsEnd | undefined {
   const first = planLink(model, start);
   const maxLinks = Math.min(MAX_FOLLOWED_LINKS, MAX_WORK / model.n);
 
@@ -25,9 +32,15 @@ export function planLinkTo(model: Model, start: Course, end: Execution): Planned
   for (let links = 0; first && link && links < maxLinks; links++) {
     course = advance(model, course, link.execution);
     link = planLink(model, course);
+    const unfinishedBefore = unfinished;
     unfinished = Math.min(unfinished, sharedGoals(first.goals, link?.goals ?? []));
     if (isSame(course.execution, end, model.rounds)) {
-      return { ...first, goals: first.goals.slice(unfinished) };
+      const { goals } = first;
+      return {
+        ...first,
+        goals: goals.slice(unfinished),
+        earlyGoals: goals.slice(unfinishedBefore),
+      };
     }
   }
   return undefined;

@@ -1,4 +1,5 @@
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
@@ -52,18 +53,11 @@ export async function continuationOf(
   checked: CheckedChain,
   { withLine = false }: PlanRequest,
 ): Promise<Continuation> {
-  const { model } = checked;
-  const obstacle = obstacleInQuestion(checked) ?? obstacleInForm(checked);
-  if (obstacle || !model) {
-    return { obstacle: obstacle ?? ERROR_FIRST };
-  }
-  const source = 'source' in checked ? checked.source : undefined;
-  if (!source || source.text.length > (withLine ? MAX_BYTES_WITH_LINE : MAX_BYTES)) {
-    const limit = `at most ${grouped(MAX_BYTES_WITH_LINE)} bytes`;
-    return { obstacle: `it only continues a chain in text notation of ${limit}` };
+  const text = await unfinishedText(checked, withLine ? MAX_BYTES_WITH_LINE : MAX_BYTES);
+  if ('obstacle' in text) {
+    return text;
   }
 
-  const text = { checked, model, source, steps: await validSteps(source) };
   const plan = planFrom(text);
   if ('obstacle' in plan) {
     return plan;
@@ -79,6 +73,43 @@ export async function continuationOf(
     return { next, ...line };
   }
   return { next: { ...next, ...line }, strayLine: next.hasOwnEnd ? undefined : strayLineIn(text) };
+}
+
+/** The course that a chain's next line follows. Undefined if the text cannot be continued. */
+export async function courseOfNextLine(checked: CheckedChain): Promise<Course | undefined> {
+  const text = await unfinishedText(checked, MAX_BYTES);
+  return 'obstacle' in text || 'obstacle' in planFrom(text) ? undefined : courseIn(text);
+}
+
+/** The executions of a chain's first error, if that is a link of which no process is a witness. */
+export function bigStepIn(checked: CheckedChain): Record<'from' | 'to', Execution> | undefined {
+  const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
+  if (fault?.kind !== 'rejected' || fault.isGap || fault.at.variables) {
+    return undefined;
+  }
+
+  const { fault: link, before: from, execution: to } = fault.rejected;
+  const hasNoWitness = 'standings' in link && !link.standings.some(({ witness }) => witness);
+  return hasNoWitness && from && to ? { from, to } : undefined;
+}
+
+/** Reads the valid steps of a chain, or says why the planner cannot continue it. */
+async function unfinishedText(
+  checked: CheckedChain,
+  maxBytes: number,
+): Promise<UnfinishedText | { readonly obstacle: string }> {
+  const { model } = checked;
+  const obstacle = obstacleInQuestion(checked) ?? obstacleInForm(checked);
+  if (obstacle || !model) {
+    return { obstacle: obstacle ?? ERROR_FIRST };
+  }
+
+  const source = 'source' in checked ? checked.source : undefined;
+  if (!source || source.text.length > maxBytes) {
+    const limit = `at most ${grouped(MAX_BYTES_WITH_LINE)} bytes`;
+    return { obstacle: `it only continues a chain in text notation of ${limit}` };
+  }
+  return { checked, model, source, steps: await validSteps(source) };
 }
 
 /** A false step that is further ahead than this may still be on the way. */
@@ -176,9 +207,9 @@ function planToOwnEnd(text: UnfinishedText, position: ChainEnd, to: Execution): 
   return { obstacle: "it follows the textbook's proof, and does not reach the execution of --to" };
 }
 
-function courseIn({ model, steps }: UnfinishedText, target?: number): Course | undefined {
+function courseIn({ checked, model, steps }: UnfinishedText, target?: number): Course | undefined {
   const [start, ...later] = steps.map(({ execution }) => execution);
-  return start && courseOf(model, start, later, target);
+  return start && { ...courseOf(model, start, later, target), waypoint: bigStepIn(checked)?.to };
 }
 
 function joinsUnanimousEnds(start: Execution, end: Execution): boolean {
@@ -202,14 +233,15 @@ export function stopsShort(checked: CheckedChain): boolean {
   return checked.status === 'unfinished' || firstCodeOf(checked) === 'claim.end';
 }
 
-/** The planner knows one proof: that of the bound for consensus with crashes. */
 function obstacleInQuestion({ model, requirements }: CheckedChain): string | undefined {
   if (requirements.claim === 'similar' && !requirements.to) {
     return 'it needs to know where the chain should end, so add --to, or leave out --claim similar';
   }
-  if (model === undefined) {
-    return undefined;
-  }
+  return model && obstacleInModel(model);
+}
+
+/** The planner knows one proof: that of the bound for consensus with crashes. */
+export function obstacleInModel(model: Model): string | undefined {
   if (failuresName(model) !== 'crash') {
     return `it only continues a chain for crashes, not for failures=${failuresName(model)}`;
   }
