@@ -4,19 +4,17 @@ import { questionLines } from '../../src/draw/table/question-lines.js';
 import type { TableCell } from '../../src/draw/table/table.js';
 import { law } from '../law.js';
 
-/** The fewest breaks at a blank, found by trying every way to wrap the cells after `shown`. */
-function fewestUnrepeated(blanks: readonly boolean[], capacity: number, shown = -1): number {
-  const last = blanks.length - 1;
-  const start = shown < 0 || blanks[shown] ? shown + 1 : shown;
-  if (start + capacity > last) return 0;
-  const ends = [...blanks.keys()].filter((end) => end > shown && end < start + capacity);
+/** The fewest breaks at a blank, found by trying every way to wrap the cells from `start` on. */
+function fewestRepeatedBlanks(blanks: readonly boolean[], capacity: number, start = 0): number {
+  if (start + capacity >= blanks.length) return 0;
+  const ends = [...blanks.keys()].filter((end) => end > start && end < start + capacity);
   return Math.min(
-    ...ends.map((end) => Number(blanks[end]) + fewestUnrepeated(blanks, capacity, end)),
+    ...ends.map((end) => Number(blanks[end]) + fewestRepeatedBlanks(blanks, capacity, end)),
   );
 }
 
 law([fc.array(fc.boolean(), { minLength: 2, maxLength: 10 }), fc.integer({ min: 2, max: 5 })])(
-  'a line repeats the last cell above it unless that is blank, which it avoids where it can',
+  'a line repeats the last cell above it, and avoids a blank there where it can',
   (blanks, capacity) => {
     const cells = blanks.map((isAnswer, i) => {
       const relation = i > 0 ? { kind: 'asked' } : undefined;
@@ -29,9 +27,10 @@ law([fc.array(fc.boolean(), { minLength: 2, maxLength: 10 }), fc.integer({ min: 
     for (const [i, line] of lines.entries()) {
       const above = lines[i - 1]?.cells.at(-1);
       expect(line.cells.length).toBeLessThanOrEqual(capacity);
-      expect(line.after?.name).toBe(above?.isAnswer ? above.name : undefined);
-      expect(line.cells[0]!.name === above?.name).toBe(above?.isAnswer === false);
+      expect(line.isContinued).toBe(above !== undefined);
+      expect(line.cells[0]?.name).toBe(above?.name ?? '0');
     }
-    expect(lines.filter((line) => line.after)).toHaveLength(fewestUnrepeated(blanks, capacity));
+    const repeatedBlanks = lines.slice(1).filter((line) => line.cells[0]?.isAnswer);
+    expect(repeatedBlanks).toHaveLength(fewestRepeatedBlanks(blanks, capacity));
   },
 );

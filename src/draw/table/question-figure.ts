@@ -7,7 +7,7 @@ import { asRows } from '../layout/pages.js';
 import { FOR_PEN, FOR_READING } from './medium.js';
 import { ARTICLE, FULL_PAGE, largeStyle, PRINT, SCREEN } from './page-sizes.js';
 import { questionLineBlock } from './question-line.js';
-import { continuationBlocks, keyClosing, keyOpening, questionOpening } from './question-prose.js';
+import { keyClosing, keyOpening, questionOpening } from './question-prose.js';
 import type { ChainTable } from './table.js';
 import { type TableGrid, type TableStyle, tableGrid, USUAL } from './table-grid.js';
 import { roundsBlocks } from './table-line.js';
@@ -188,7 +188,7 @@ function layoutIn(
   const grid = { ...cellGrid, width };
 
   const blocks = lines.map(({ line, cells, label }, i) => {
-    const words = [...paragraph(label, grid, 'label'), ...continuationBlocks(line, grid)];
+    const words = paragraph(label, grid, 'label');
     const rounds = i === 0 ? roundsBlocks(line, cellGrid) : [];
     return stack([...words, ...rounds, cells], 2 * pageZoom, 'left');
   });

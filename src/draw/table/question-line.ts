@@ -15,12 +15,11 @@ import type { TableLine } from './wrap-rows.js';
 const BOX = { width: 47, minWidth: 38, height: 27 };
 
 /** The space between two boxes, which is less only for the narrowest cells. */
-const BOX_GAP = { usual: 10, least: 4 };
+const BOX_GAP = 10;
 
 /** Lays out a line of a question: the frames, the names and signs, and a box below each ∼. */
-export function questionLineBlock(line: TableLine, sharedGrid: TableGrid, cache: ItemCache): Block {
+export function questionLineBlock(line: TableLine, grid: TableGrid, cache: ItemCache): Block {
   const { column, cells } = line;
-  const grid = withRoomForFirstBox(line, sharedGrid);
   const { zoom } = grid;
   const geometry = geometryOf(itemAt(cells, 0).diagram, grid);
   const namesTop = geometry.height;
@@ -29,15 +28,15 @@ export function questionLineBlock(line: TableLine, sharedGrid: TableGrid, cache:
 
   const executions = cells.map((cell, i) => {
     const title = itemAt(titles, i);
-    const items = [
-      ...framedDiagram(cell.diagram, frameRole(cell), geometry.height, grid, cache),
-      group(title.items, { x: (grid.cell - title.width) / 2, y: namesTop }),
-    ];
+    const isRepeatedBlank = i === 0 && line.isContinued && cell.isAnswer;
+    const frame = isRepeatedBlank
+      ? placeholder(line, geometry.height, grid)
+      : framedDiagram(cell.diagram, frameRole(cell), geometry.height, grid, cache);
+    const items = [...frame, group(title.items, { x: (grid.cell - title.width) / 2, y: namesTop })];
     return group(items, { x: leftOf(grid, column + i), y: 0 });
   });
   const links = cells.flatMap((cell, i) => {
-    // At the start of a line, the box must not stick out of the figure.
-    const x = Math.max(leftOf(grid, column + i) + gapCentre(grid), boxWidth(grid) / 2 + 1);
+    const x = leftOf(grid, column + i) + gapCentre(grid);
     return [...linkSign(cell, { x, y: namesTop }, grid), ...penBox(cell, { x, y: boxesTop }, grid)];
   });
   const names = processNames(geometry, { x: leftOf(grid, column) - NAME_GAP, y: 0 }, grid);
@@ -52,12 +51,12 @@ export function questionLineBlock(line: TableLine, sharedGrid: TableGrid, cache:
   };
 }
 
-/** Moves small cells to the right if their line starts with a box, which needs the room. */
-function withRoomForFirstBox({ column, cells }: TableLine, grid: TableGrid): TableGrid {
-  const width = boxWidth(grid);
-  const room = leftOf(grid, column + 1) + gapCentre(grid) - width / 2;
-  const missing = Math.max(0, 1 + width + BOX_GAP.least * grid.zoom - room);
-  return cells[0]?.relation?.kind === 'asked' ? { ...grid, left: grid.left + missing } : grid;
+/** Draws a dashed frame in place of a blank that students fill in at the end of the line above. */
+function placeholder({ isWordless }: TableLine, height: number, grid: TableGrid): readonly Item[] {
+  const centre = { x: grid.cell / 2, y: height / 2 };
+  const frame = box(centre, grid.cell, height - 1, 3, 'lost');
+  const words = text(centre, 'middle', 'as above', grid.metrics.labelFont, 'note');
+  return isWordless ? [frame] : [frame, words];
 }
 
 function frameRole({ isAnswer, summary }: TableCell): Role {
@@ -96,6 +95,6 @@ function penBox({ relation }: TableCell, { x, y }: Point, grid: TableGrid): read
 }
 
 function boxWidth({ zoom, pitch }: TableGrid): number {
-  const betweenNeighbours = Math.max(BOX.minWidth * zoom, pitch - BOX_GAP.usual * zoom);
+  const betweenNeighbours = Math.max(BOX.minWidth * zoom, pitch - BOX_GAP * zoom);
   return Math.min(BOX.width * zoom, betweenNeighbours);
 }

@@ -1,16 +1,16 @@
 import { itemAt } from '../../support/collections/item-at.js';
-import type { TableCell, TableRow } from './table.js';
+import type { TableRow } from './table.js';
 
 /** Cells of a question that are side by side. */
 interface QuestionLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
   readonly headings: readonly [];
-  readonly after: TableCell | undefined;
+  /** Whether the first cell repeats the last one of the line above. */
+  readonly isContinued: boolean;
 }
 
 /**
- * Wraps a row of a question. A line starts with the last execution of the one above, but a blank
- * must not appear twice. So a line ends at a blank only if it must, and the next one then starts
- * with a link.
+ * Wraps a row of a question. A line of a chain starts with the last execution of the one above, so
+ * that each box is between its two frames.
  * @param isContinued whether the row's first cell repeats the last one of the row above
  */
 export function questionLines(
@@ -20,66 +20,78 @@ export function questionLines(
 ): readonly QuestionLine[] {
   const { role, cells, isWordless = false } = row;
   const isChain = cells.some((cell) => cell.relation);
-  const isRepeatable = (index: number): boolean => isChain && !itemAt(cells, index).isAnswer;
   const column = row.column + cells.length <= capacity ? row.column : 0;
+  const blanks = cells.map(({ isAnswer = false }) => isAnswer);
 
-  const lines: QuestionLine[] = [];
-  let above = isContinued && cells.length > 1 ? 0 : -1;
-  for (const end of lineEnds(above, cells.length, capacity, isRepeatable)) {
-    const own = cells.slice(above + 1, end + 1);
-    const last = cells[above];
-    const isRepeated = last !== undefined && isRepeatable(above);
-    const shown = isRepeated ? [{ ...last, relation: undefined }, ...own] : own;
-    const after = isChain && !isRepeated ? last : undefined;
-    lines.push({ role, column, cells: shown, headings: [], after, isWordless });
-    above = end;
-  }
-  return lines;
+  const spans = isChain ? chainSpans(blanks, capacity) : listSpans(cells.length, capacity);
+  return spans.map(({ start, end }) => {
+    const first = { ...itemAt(cells, start), relation: undefined };
+    return {
+      role,
+      column,
+      cells: [first, ...cells.slice(start + 1, end + 1)],
+      headings: [],
+      isContinued: isChain && (isContinued || start > 0),
+      isWordless,
+    };
+  });
+}
+
+/** The positions of a line's first and last cell. */
+interface LineSpan {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Spreads executions without links evenly over the fewest lines. */
+function listSpans(count: number, capacity: number): readonly LineSpan[] {
+  const lines = Math.ceil(count / capacity);
+  const startOf = (line: number): number => Math.floor((line * count) / lines);
+  return Array.from({ length: lines }, (_, i) => ({ start: startOf(i), end: startOf(i + 1) - 1 }));
 }
 
 /** One way to wrap the cells that remain. */
 interface Wrapping {
-  /** The index of the last cell in the first line. */
+  /** The position of the last cell in the first line. */
   readonly end: number;
-  /** The breaks without a repeated cell, the lines, and the sum of their squared lengths. */
-  readonly costs: readonly [unrepeated: number, lines: number, unevenness: number];
+  /** The breaks at a blank, the lines, and the sum of their squared lengths. */
+  readonly costs: readonly [repeatedBlanks: number, lines: number, unevenness: number];
 }
 
 /**
- * Returns the index of each line's last cell, for the wrapping with the lowest costs.
- * @param above the index of the last cell that is already shown, or −1
+ * Divides a chain into lines, each of which starts where the one above ends. A line ends at a blank
+ * only if it must, because students draw a blank only once.
+ * @param blanks for each execution, whether it is blank
  */
-function lineEnds(
-  above: number,
-  count: number,
-  capacity: number,
-  isRepeatable: (index: number) => boolean,
-): readonly number[] {
-  const last = count - 1;
-  const bestAfter = new Map<number, Wrapping>([[last, { end: last, costs: [0, 0, 0] }]]);
+export function chainSpans(blanks: readonly boolean[], capacity: number): readonly LineSpan[] {
+  const last = blanks.length - 1;
+  const bestFrom: Wrapping[] = [];
+  bestFrom[last] = { end: last, costs: [0, 0, 0] };
 
-  for (let shown = last - 1; shown >= above; shown--) {
-    const start = shown >= 0 && isRepeatable(shown) ? shown : shown + 1;
+  for (let start = last - 1; start >= 0; start--) {
     const wrappings: Wrapping[] = [];
-    for (let end = Math.min(last, start + capacity - 1); end > shown; end--) {
-      const [unrepeated, lines, unevenness] = bestAfter.get(end)!.costs;
-      const isUnrepeated = end < last && !isRepeatable(end);
+    for (let end = Math.min(last, start + capacity - 1); end > start; end--) {
+      const [repeatedBlanks, lines, unevenness] = itemAt(bestFrom, end).costs;
+      const repeatsBlank = end < last && itemAt(blanks, end);
       const length = end - start + 1;
       const costs = [
-        unrepeated + Number(isUnrepeated),
+        repeatedBlanks + Number(repeatsBlank),
         lines + 1,
         unevenness + length ** 2,
       ] as const;
       wrappings.push({ end, costs });
     }
-    bestAfter.set(shown, itemAt(wrappings.toSorted(byCosts), 0));
+    bestFrom[start] = itemAt(wrappings.toSorted(byCosts), 0);
   }
 
-  const ends: number[] = [];
-  for (let shown = above; shown < last; shown = itemAt(ends, -1)) {
-    ends.push(bestAfter.get(shown)!.end);
-  }
-  return ends;
+  const spans: LineSpan[] = [];
+  let start = 0;
+  do {
+    const { end } = itemAt(bestFrom, start);
+    spans.push({ start, end });
+    start = end;
+  } while (start < last);
+  return spans;
 }
 
 function byCosts({ costs: a }: Wrapping, { costs: b }: Wrapping): number {

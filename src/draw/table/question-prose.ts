@@ -45,28 +45,9 @@ function steadyLegend(
 }
 
 /** An execution that two rows share could otherwise be taken for two. */
-function repetitionNote([, ...later]: readonly TableLine[]): readonly string[] {
-  const repeating = later.filter(
-    ({ after, cells, isWordless }) => !after && !isWordless && cells.some((it) => it.relation),
-  );
-  if (repeating.length === 0) {
-    return [];
-  }
-  const exception = later.some(({ after }) => after) ? ', unless that is a heavy frame' : '';
-  return [`Each row starts with the last execution of the row above${exception}.`];
-}
-
-/** Says where a line's first link starts, if that is a blank in the line above. */
-export function continuationBlocks(
-  { after, isWordless }: TableLine,
-  grid: TableGrid,
-): readonly Block[] {
-  if (after === undefined || isWordless) {
-    return [];
-  }
-  // A label that has several words may be a sentence, and not a name.
-  const start = after.name && !after.name.includes(' ') ? `${after.name} at ` : '';
-  return paragraph(`The chain continues from ${start}the end of the row above:`, grid);
+function repetitionNote(lines: readonly TableLine[]): readonly string[] {
+  const isRepeating = lines.some(({ isContinued, isWordless }) => isContinued && !isWordless);
+  return isRepeating ? ['Each row starts with the last execution of the row above.'] : [];
 }
 
 /** Lays out the word "Solution" of a key, followed by how to grade with it. */

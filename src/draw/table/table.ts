@@ -88,7 +88,7 @@ export interface TableRow {
   readonly cells: readonly TableCell[];
   /** Set if the layout must add no words of its own. */
   readonly isWordless?: boolean;
-  /** Set if the row belongs to a question for a pen. Its lines then repeat no blank. */
+  /** Set if the row belongs to a question for a pen. Its lines then avoid ending at a blank. */
   readonly isQuestion?: boolean;
 }
 

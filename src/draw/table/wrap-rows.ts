@@ -12,8 +12,8 @@ import {
 /** The cells of a row that are side by side. */
 export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
   readonly headings: readonly TableHeading[];
-  /** In a question, the blank execution in the line above at which the first link starts. */
-  readonly after?: TableCell | undefined;
+  /** In a question, whether the first cell repeats the last one of the line above. */
+  readonly isContinued?: boolean;
 }
 
 /** What the steps between the columns `from` and `to` do. */

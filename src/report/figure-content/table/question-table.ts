@@ -1,9 +1,11 @@
 import { describeTable } from '../../../draw/table/describe-table.js';
+import { chainSpans } from '../../../draw/table/question-lines.js';
 import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import type { Work } from '../../../support/work.js';
 import { chainDecisions } from '../chain-decisions.js';
-import { hasBlankExecutions } from '../hidden-parts.js';
+import { hasBlankExecutions, isBlank } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
 import { blankDefinitions } from './blank-names.js';
 import { chainRows } from './chain-rows.js';
@@ -13,6 +15,7 @@ import { columnsOf, excerptTable } from './excerpt-table.js';
 import { otherExecutions } from './instructions.js';
 import type { TableOptions } from './planned-row.js';
 import { questionWords } from './question-words.js';
+import { usualCapacity } from './row-spans.js';
 import { tableRow } from './table-row.js';
 import { witnessBoxes } from './witness-boxes.js';
 
@@ -32,7 +35,7 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
 
   const isForDrawing = hasBlankExecutions(options) && steps.length <= MAX_QUESTION_EXECUTIONS;
   const { rows, rowsWithin } = isForDrawing
-    ? asOneRow(excerpt, steps, asked)
+    ? rowsForDrawing(excerpt, steps, asked)
     : yield* chainRows(excerpt, steps, asked);
   const completed = (plain: readonly TableRow[], isKey = options.solution): readonly TableRow[] =>
     boxes.addTo(plain.map((row) => questionRow(row, isKey)));
@@ -60,10 +63,28 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   return { ...table, description: describeTable(table) };
 }
 
-/** Puts all executions into one row, so that they all draw the same senders. */
-function asOneRow(excerpt: Excerpt, steps: readonly ChainStep[], options: TableOptions): ChainRows {
-  const row = { role: 'segment', steps, columns: columnsOf(excerpt) } as const;
-  return { rows: [tableRow(row, excerpt.model, options)] };
+/** Makes a row of each line, so that it draws only the senders that matter there. */
+function rowsForDrawing(
+  excerpt: Excerpt,
+  steps: readonly ChainStep[],
+  options: TableOptions,
+): ChainRows {
+  const { model } = excerpt;
+  const columns = columnsOf(excerpt);
+  const rowOf = (part: readonly ChainStep[]): TableRow => {
+    const own = part.with(0, { ...itemAt(part, 0), relation: undefined });
+    return tableRow({ role: 'segment', steps: own, columns }, model, options);
+  };
+
+  const isChain = steps.some((step) => step.relation);
+  if (!isChain) {
+    return { rows: [rowOf(steps)] };
+  }
+
+  const blanks = steps.map(({ index }) => isBlank(index, options));
+  const rowsWithin = (capacity: number): readonly TableRow[] =>
+    chainSpans(blanks, capacity).map(({ start, end }) => rowOf(steps.slice(start, end + 1)));
+  return { rows: rowsWithin(usualCapacity(model.rounds)), rowsWithin };
 }
 
 function questionRow(row: TableRow, isKey = false): TableRow {

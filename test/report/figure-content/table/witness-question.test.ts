@@ -115,7 +115,7 @@ law([strips, widths], { numRuns: draws(200) })(
 );
 
 law([strips, widths, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { numRuns: draws(200) })(
-  'boxes do not touch, and each blank is drawn once, even if a row must end at one',
+  'each box is between two frames, and each blank is drawn once, even if a row must end at one',
   (strip, width, picks) => {
     const { steps } = strip;
     const blankIndices = new Set(picks.map((pick) => steps[pick % steps.length]!.index));
@@ -124,7 +124,15 @@ law([strips, widths, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { num
 
     const boxes = boxesIn(items);
     expect(boxes).toHaveLength(steps.length - 1);
+    const frames = items.filter(
+      (item) => item.kind === 'box' && ['edge', 'decide', 'lost'].includes(item.role),
+    );
     for (const [i, { at, width }] of boxes.entries()) {
+      const above = frames.filter((frame) => frame.at.y < at.y);
+      const line = above.filter((frame) => frame.at.y === above.at(-1)?.at.y);
+      expect(line[0]?.at.x).toBeLessThan(at.x);
+      expect(line.at(-1)?.at.x).toBeGreaterThan(at.x);
+
       const previous = boxes[i - 1]?.at;
       const edge = previous?.y === at.y ? previous.x + width / 2 + 2 : 0;
       expect(at.x - width / 2).toBeGreaterThan(edge);
