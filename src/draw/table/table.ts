@@ -13,6 +13,8 @@ export interface Table {
   readonly claim?: string | undefined;
   /** The paragraphs above the rows. */
   readonly lead: readonly string[];
+  /** The sizes of a question or key. They replace the lead if the user gives a caption. */
+  readonly sizes?: string | undefined;
   /** Says what a cell is. It follows the lead's first paragraph, or is on the first row's slide. */
   readonly cellNote?: string | undefined;
   /** What students put into the blanks. It is the first paragraph. */
@@ -159,19 +161,23 @@ export function sentenceOf(note: string): string {
   return `${note.replace(/^[a-z]+(?=,? )/, capitalize)}.`;
 }
 
-/** Replaces the argument around a table. The notes stay, because they belong to the legend. */
+/**
+ * Replaces the argument around a table. The notes stay, because they belong to the legend, and so
+ * do the sizes and definitions that a question needs.
+ */
 export function withTableCaption<T extends ChainTable | ProofTable>(table: T, caption = ''): T {
   const scenes = table.kind === 'chain-table' && table.scenes;
   const isTask = table.kind === 'chain-table' && table.question !== undefined;
+  // In a chain's table, the definitions say which executions it shows.
+  const keepsDefinitions = table.sizes !== undefined || (caption && table.kind === 'chain-table');
   return {
     ...table,
     claim: undefined,
-    lead: [],
+    lead: table.sizes ? [`${table.sizes}.`] : [],
     cellNote: undefined,
     task: (isTask && caption) || undefined,
     otherAnswers: undefined,
-    // In a chain's table, these lines say which executions it shows.
-    definitions: caption && table.kind === 'chain-table' ? (table.definitions ?? []) : [],
+    definitions: keepsDefinitions ? (table.definitions ?? []) : [],
     rows: table.rows.map((row) => (row.role === 'close-up' ? { ...row, remark: undefined } : row)),
     contradiction: undefined,
     caption: (!isTask && caption) || undefined,

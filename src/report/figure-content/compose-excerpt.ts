@@ -25,8 +25,8 @@ export function* composeExcerpt(
     return yield* questionTable(excerpt, options);
   }
 
-  const build = (shown: TableOptions) => usualTable(excerpt, arrangement, shown);
-  return yield* exerciseTable(excerpt, build, options);
+  const table = yield* usualTable(excerpt, arrangement, options);
+  return yield* exerciseTable(excerpt, table, options);
 }
 
 function* usualTable(
@@ -34,7 +34,9 @@ function* usualTable(
   arrangement: Arrangement,
   options: TableOptions,
 ): Work<ChainTable> {
-  if (asksSimilarity(excerpt, options)) return similarityQuestion(excerpt, options);
+  if (asksSimilarity(excerpt, options)) {
+    return options.solution ? linkTable(excerpt, options) : similarityQuestion(excerpt, options);
+  }
   if (arrangement === 'strip') return yield* chainTable(excerpt, options);
   return arrangement === 'link' ? linkTable(excerpt, options) : executionTable(excerpt, options);
 }

@@ -25,6 +25,8 @@ export interface HidingOptions {
 type FigurePart =
   /** Whatever says what to draw in a diagram, such as a textbook name, notation or a decision. */
   | 'contents'
+  /** The proof by contradiction: its claim, its reasoning, the decisions and the conclusion. */
+  | 'argument'
   /** Whatever says what the steps next to a blank execution do, or which process fails in it. */
   | 'steps'
   /** Headings, captions and summaries of what happens. An unusual one would point at a mistake. */
@@ -42,12 +44,14 @@ export function hides(options: HidingOptions, part: FigurePart): boolean {
   switch (part) {
     case 'contents':
       return blank;
+    case 'argument':
+      return hasBlanks(options) && !options.solution;
     case 'steps':
       return hasBlankExecutions(options);
     case 'descriptions':
       return blank || !marks;
     case 'reasons':
-      return blank || hasBlanks(options);
+      return blank || hides(options, 'argument');
     case 'validity':
       return !marks || hasBlanks(options);
     case 'mistakes':

@@ -43,7 +43,7 @@ test('a heading says what its links change, unless that reveals a blank', async 
   const line = '-n 4 -f 2 --strip 1..3';
   expect(await drawn(line)).toContain('lose p0’s round-2 messages');
   const asked = await drawn(`${line} --blank-executions 2`);
-  expect(asked).toMatch(/γ_2 +~p2 +γ_3$/m);
+  expect(asked).toMatch(/B +~p2 +C$/m);
   expect(asked).not.toMatch(/lose/);
 });
 
@@ -85,21 +85,20 @@ test('an assignment has room for a pen, and takes at most half a page', async ()
 
 test('an assignment says once what to fill in, and that its rows overlap', async () => {
   const { stdout } = await sameview(`draw ${ASSIGNMENT} --format tikz`);
-  const phrases = ['fill in', 'name one', 'Each row', 'If every link', '{input}'];
+  const phrases = ['fill in', 'name one', 'Each row', '{input}'];
   for (const phrase of phrases) {
     expect(stdout.split(phrase), phrase).toHaveLength(2);
   }
 });
 
-test('a solution names every witness, and in text it is the figure without blanks', async () => {
+test('a solution names every witness, and in text it also has the argument', async () => {
   const { svg } = await layoutOf(`${ASSIGNMENT} --solution`);
   expect(svg).toContain('box says p1, p2, p3');
   expect(svg).not.toContain('left blank');
 
   const text = await drawn(`${ASSIGNMENT} --solution`);
-  const remark = 'Any other witness of a link is also right.\n';
-  expect(text).toContain(remark);
-  expect(text.replace(remark, '')).toBe(await drawn('-n 4 -f 1 --strip 0..7'));
+  expect(text).toContain('Any other witness of a link is also right.\n');
+  expect(text).toMatch(/^Suppose.*α\^1 decides 0/s);
 });
 
 test('a note says how to get larger blanks if the chain is too long for them', async () => {
@@ -114,7 +113,7 @@ test('a note says how to get larger blanks if the chain is too long for them', a
 
 test('a blank execution loses a title that spells it out', async () => {
   const text = await drawn("000 '000 p0@1-p2' '000 p0@1' --blank-executions 1");
-  expect(text).toContain('γ_1');
+  expect(text).toMatch(/A +~p1 +B +~p2 +C/);
   expect(text).not.toContain('p0@1-p2');
 });
 

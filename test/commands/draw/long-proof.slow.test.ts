@@ -142,9 +142,9 @@ test.each([
     const { stdout, stderr } = await draw(`- ${options} --width 200`, stdin);
     const key = await sameview(/ {2}sameview (.*)/.exec(stderr)![1]!, { stdin });
     expect(key.stdout).toContain('╞');
-    const titlesOf = (text: string) => text.match(/γ_\d+(?= +[~≁]|$)/gm);
+    const titlesOf = (text: string) => text.match(/(?<= {2})(γ_\d+|[A-Z]+)(?= +[~≁]|$)/gm);
     expect(titlesOf(key.stdout)).toEqual(titlesOf(stdout));
-    expect(titlesOf(stdout)).toContain('γ_70');
+    expect(titlesOf(stdout)).toContain(options === '--no-marks' ? 'γ_70' : 'BS');
   },
 );
 

@@ -5,7 +5,7 @@ import type { Diagram } from '../../../src/draw/model/diagram.js';
 import { type PictureCell, single } from '../../../src/draw/model/picture.js';
 import { fitFigure } from '../../../src/draw/output/fit.js';
 import { UNIT } from '../../../src/draw/render/tikz.js';
-import type { ChainTable } from '../../../src/draw/table/table.js';
+import type { ChainTable, TableCell } from '../../../src/draw/table/table.js';
 import { layOutChain } from '../../../src/draw/table/table-figure.js';
 import { tableText } from '../../../src/draw/table/table-text.js';
 import { wrapRows } from '../../../src/draw/table/wrap-rows.js';
@@ -175,12 +175,15 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 250, 
   numRuns: draws(200),
 })('blanks move nothing, and no words say what a blank execution is', (excerpt, picks, width) => {
   const blankIndices = new Set(picks.map((it) => excerpt.steps[it % excerpt.steps.length]!.index));
-  const question = runToEnd(chainTable(excerpt, { blankIndices, blankWitnesses: true }));
+  const blanks = { blankIndices, blankWitnesses: true };
+  const question = runToEnd(chainTable(excerpt, blanks));
+  const key = runToEnd(chainTable(excerpt, { ...blanks, solution: true, decisions: false }));
+  // Only the question states the setting.
   const framesOf = (table: ChainTable) =>
-    placed(layOutChain(table, { width }).items).filter((it) => it.role === 'edge');
-  expect(framesOf(question)).toEqual(framesOf(tableOf(excerpt)));
+    placed(layOutChain({ ...table, lead: [] }, { width }).items).filter((it) => it.role === 'edge');
+  expect(framesOf(question)).toEqual(framesOf(key));
   expect(question.rows.flatMap((row) => row.cells.filter((it) => it.step?.shown))).toEqual([]);
-  const isBlank = ({ diagram }: PictureCell) => diagram.rows[0]!.value === '';
+  const isBlank = ({ summary }: TableCell) => summary === undefined;
   for (const [i, { cells, label }] of question.rows.entries()) {
     if (i > 0) expect(isBlank(cells[0]!)).toBe(isBlank(question.rows[i - 1]!.cells.at(-1)!));
     if (cells.every((it) => isBlank(it) || it.diagram.rows.every((row) => !row.crash)))
@@ -219,12 +222,13 @@ slowLaw([excerpts, fc.array(fc.nat(), { minLength: 1 }), fc.integer({ min: 345, 
     const frames = framesOf(question);
     expect(frames).toEqual(framesOf(solution));
     expect(frames.filter(({ isBlank }) => isBlank)).toHaveLength(blankIndices.size);
-    for (const { diagram, band, step, isAnswer } of question.rows[0]!.cells) {
+    for (const { diagram, band, step, isAnswer } of question.rows.flatMap((row) => row.cells)) {
       expect([band, step]).toEqual([undefined, undefined]);
       expect(diagram.arrows.filter((arrow) => isAnswer || arrow.changed)).toEqual([]);
     }
 
-    for (const [i, { relation }] of solution.rows[0]!.cells.slice(1).entries()) {
+    const linked = solution.rows.flatMap((row) => row.cells.slice(1));
+    for (const [i, { relation }] of linked.entries()) {
       const link = similarity(model, steps[i]!.execution, steps[i + 1]!.execution);
       const witnesses = link.kind === 'invalid' ? [] : link.standings.filter((it) => it.witness);
       const names = witnesses.map(({ process }) => `p${process}`).join(', ') || 'none';

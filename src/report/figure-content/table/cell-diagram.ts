@@ -37,7 +37,7 @@ export function cellDiagram(place: CellPlace, model: Model, options: TableOption
   const isChosen = (broadcast: Broadcast): boolean => !isSparse || step.senders.has(broadcast);
   const relays = new BroadcastSet(marked.difference?.news ?? []);
 
-  const isMarked = marked.marks !== 'none' && options.marks !== false;
+  const isMarked = marked.marks !== 'none' && options.marks !== false && !row.asksSign;
   const complete = executionDiagram({
     model,
     shown,
@@ -66,11 +66,11 @@ export function cellDiagram(place: CellPlace, model: Model, options: TableOption
   };
 }
 
-/** Keeps only the lines of a diagram, with an empty circle for each input. */
-export function emptied(diagram: Diagram): Diagram {
+/** Keeps only the lines of a diagram, with a circle for each input. */
+export function emptied(diagram: Diagram, { showsInputs }: VisibleStep): Diagram {
   const rows = diagram.rows.map(({ process, value, emphasis }) => ({
     process,
-    value: value && '',
+    value: showsInputs ? value : value && '',
     emphasis,
     changed: false,
     lit: undefined,

@@ -44,9 +44,8 @@ export function* chainRows(
   const fixedSpans = isOneRow
     ? [{ start: 0, end: steps.length - 1 }]
     : usableTurns(excerpt, options);
-  const askedIndices = options.blankIndices ?? options.solvedIndices;
   const spansWithin = (capacity: number): readonly RowSpan[] =>
-    filledSpans(excerpt, capacity, askedIndices, options.isQuestion);
+    filledSpans(excerpt, capacity, options.blankIndices, options.isQuestion);
   const spans = fixedSpans ?? spansWithin(usualCapacity(model.rounds));
   const rows: TableRow[] = [];
   for (const span of spans) {

@@ -12,8 +12,8 @@ import {
   linkReading,
   supposition,
 } from '../chain-decisions.js';
-import { brokenLink, invalidLinkText } from '../chain-links.js';
-import { hides } from '../hidden-parts.js';
+import { invalidLinkText } from '../chain-links.js';
+import { hasBlanks, hides } from '../hidden-parts.js';
 import { nameDefinitions } from '../step-titles.js';
 import { chainRows } from './chain-rows.js';
 import { chainScenes } from './chain-scenes.js';
@@ -67,7 +67,7 @@ function slidesTable(
     opening && !model.problem ? linkReading(model) : decided.reasoning,
     // A closing slide states the conclusion itself.
     closing ? undefined : decided.conclusion,
-    ...(opening ? nameDefinitions(excerpt, steps, names) : []),
+    ...(opening && !hasBlanks(options) ? nameDefinitions(excerpt, steps, names) : []),
   ]);
   const title = titleOf(excerpt, steps, decided);
   const recap = closing && model.rounds === 1 ? segments.map(recapRow) : undefined;
@@ -84,12 +84,8 @@ function recapRow(row: TableRow, i: number, { length }: readonly TableRow[]): Ta
 }
 
 /** Returns the decisions that the figure of a chain may show. */
-export function shownDecisions(excerpt: Excerpt, options: TableOptions): ChainDecisions {
-  // The decisions stop at an invalid link, so they would show which blank has no witness.
-  const hasInvalidLink = (): boolean =>
-    excerpt.steps.some((step) => step.isClaimed) || brokenLink(excerpt) !== undefined;
-  const wouldRevealMistake = options.blankWitnesses && hasInvalidLink();
-  return chainDecisions(excerpt, wouldRevealMistake ? { decisions: false } : options);
+function shownDecisions(excerpt: Excerpt, options: TableOptions): ChainDecisions {
+  return chainDecisions(excerpt, hides(options, 'argument') ? { decisions: false } : options);
 }
 
 /** Says what a whole proof of the plain bound shows, or else which executions the table has. */
@@ -106,12 +102,9 @@ function titleOf(
   return namedTitle(steps);
 }
 
-/** Says which executions a table has. A name that a blank has replaced does not reappear. */
+/** Says which executions a table has. */
 export function namedTitle(steps: readonly ChainStep[]): string {
-  const shownNames = steps.map(({ isNamed, name, askedName = name }) =>
-    isNamed && name === askedName ? name : undefined,
-  );
-  return stripTitle(shownNames);
+  return stripTitle(steps.map(({ isNamed, name }) => (isNamed ? name : undefined)));
 }
 
 /** Returns the opening sentences: that the chain is a sketch, and what its decisions assume. */

@@ -2,13 +2,13 @@ import { isSame } from '../../../model/notation/same-execution.js';
 import { compare } from '../../../similarity/link/comparison.js';
 import { hides } from '../hidden-parts.js';
 import type { NameScope } from '../step-titles.js';
-import { isDefinedName } from './blank-names.js';
 import type { PlannedStep, TableOptions } from './planned-row.js';
+import { isDefinedName } from './title-definitions.js';
 
 /** What a question and its key need to know about one of their executions. */
 export type AskedStep = Pick<
   PlannedStep,
-  'index' | 'name' | 'askedName' | 'decision' | 'execution' | 'relation'
+  'index' | 'name' | 'showsInputs' | 'execution' | 'relation'
 >;
 
 /**
@@ -54,11 +54,7 @@ export function mustRuleOutCopies(
 
 /** Whether an execution is blank, and its title does not say which one it is. */
 export function isOpenBlank(step: AskedStep, scope: NameScope, options: TableOptions): boolean {
-  return options.blankIndices?.has(step.index) === true && !isDefinedName(askedTitle(step), scope);
-}
-
-export function askedTitle({ name = '', askedName = name }: AskedStep): string {
-  return askedName;
+  return options.blankIndices?.has(step.index) === true && !isDefinedName(step.name ?? '', scope);
 }
 
 /** Returns the executions that a sign connects with execution `i`, from left to right. */

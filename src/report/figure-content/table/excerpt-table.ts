@@ -3,12 +3,14 @@ import { describeTable } from '../../../draw/table/describe-table.js';
 import type { ChainTable } from '../../../draw/table/table.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import { hides } from '../hidden-parts.js';
+import { hasBlanks, hides } from '../hidden-parts.js';
 import { nameDefinitions } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
 import { isWordless } from '../wordless.js';
 import { failingIn } from './drawn-senders.js';
 import type { PlannedStep, TableOptions } from './planned-row.js';
+import { settingFor, sizesUnderCaption } from './question-setting.js';
+import { titleDefinitions } from './title-definitions.js';
 import { undrawnNotes } from './undrawn-notes.js';
 
 /* What the figures of an excerpt share, whether they show one execution or a whole chain. */
@@ -32,11 +34,15 @@ export function excerptTable(
   const needsRelay = undrawn.length > 0 && model.rounds > 1 && hides(options, 'validity');
   const values = titleValues(model, excerpt.steps, names);
   const hasWords = !isWordless(options);
+  const setting = hides(options, 'argument') ? [settingFor(rows, model, options)] : [];
+  const asked = hasBlanks(options) ? titleDefinitions(steps, excerpt, options) : '';
+  const paragraphs = [values && `Shown for ${values}.`, ...definitions, asked];
   const table = {
     kind: 'chain-table' as const,
     title,
-    lead,
-    definitions: hasWords ? [...(values ? [`Shown for ${values}.`] : []), ...definitions] : [],
+    lead: [...lead, ...setting],
+    sizes: sizesUnderCaption(model, options),
+    definitions: hasWords ? paragraphs.flatMap((words) => words || []) : [],
     notes: [
       ...undrawn,
       ...(needsRelay ? ['every message, drawn or not, carries all that its sender knows'] : []),
@@ -48,7 +54,7 @@ export function excerptTable(
     caption,
     hasLargeCells: isShort(model, steps.length) || options.blank,
   };
-  const defined = [...table.definitions, ...nameDefinitions(excerpt, steps, names)];
+  const defined = [...table.definitions, ...(asked ? [] : nameDefinitions(excerpt, steps, names))];
   return { ...table, description: describeTable({ ...table, definitions: defined }) };
 }
 

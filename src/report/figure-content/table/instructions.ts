@@ -1,10 +1,11 @@
 import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
 import type { Model } from '../../../kernel/index.js';
 import { list } from '../../../support/text/list.js';
-import { hides } from '../hidden-parts.js';
+import { hides, isBlank } from '../hidden-parts.js';
 import type { NameScope } from '../step-titles.js';
-import { type AskedStep, askedTitle, isOpenBlank, mustRuleOutCopies } from './copied-neighbour.js';
+import { type AskedStep, isOpenBlank, mustRuleOutCopies } from './copied-neighbour.js';
 import type { TableOptions } from './planned-row.js';
+import { hasLinks, witnessMeaning } from './question-setting.js';
 
 /* What a figure with blanks tells students to do, and what its key tells the grader to accept. */
 
@@ -20,20 +21,58 @@ export function taskOf(
 ): string {
   const cells = rows.flatMap((row) => row.cells);
   const hasEmptyCells = cells.some(({ summary }) => summary === undefined);
-  const inputs = options.values === false ? '' : 'write the inputs, and ';
+  const inputs = asksForInputs(steps, options) ? 'write the inputs, and ' : '';
   const executions =
     hasEmptyCells && `In each empty diagram, ${inputs}draw the messages and any failure.`;
-  const tasks = [executions, copyRule(steps, scope, options), witnessTask(cells, scope.model)];
+  const tasks = [
+    executions,
+    ...blankRules(rows, steps, scope, options),
+    witnessTask(cells, scope.model),
+    noneRule(rows),
+  ];
   return tasks.filter(Boolean).join(' ');
 }
 
-/** Says that a blank must not repeat its neighbour, if that could otherwise be a right answer. */
-export function copyRule(
+/** Whether students must write the inputs of some blank execution. */
+export function asksForInputs(steps: readonly AskedStep[], options: TableOptions): boolean {
+  const hasEmptyInputs = steps.some((step) => isBlank(step.index, options) && !step.showsInputs);
+  return hasEmptyInputs && options.values !== false;
+}
+
+/** Says which executions may fill the blanks whose names do not determine them. */
+export function blankRules(
+  rows: readonly TableRow[],
   steps: readonly AskedStep[],
   scope: NameScope,
   options: TableOptions,
-): string | undefined {
-  return mustRuleOutCopies(steps, scope, options) ? `${NO_COPIES}.` : undefined;
+): readonly string[] {
+  const open = steps.filter((step) => isOpenBlank(step, scope, options));
+  const showsInputs = open.some((step) => step.showsInputs) && options.values !== false;
+  const rules = [
+    showsInputs && 'Keep the inputs that are shown.',
+    open.length > 0 && hasLinks(rows) && 'Choose executions whose links have a witness.',
+    mustRuleOutCopies(steps, scope, options) && `${NO_COPIES}.`,
+  ];
+  return rules.flatMap((rule) => rule || []);
+}
+
+/**
+ * Offers the answer "none" if a box is between two given executions. It does so whether or not that
+ * link is valid, so the task does not give a mistake away.
+ */
+export function noneRule(rows: readonly TableRow[]): string | undefined {
+  const cells = rows.flatMap((row) => row.cells);
+  const isGiven = (cell: TableCell | undefined): boolean => cell?.summary !== undefined;
+  const areBetweenGiven = cells.flatMap((cell, i) => {
+    const hasBox = cell.relation?.kind === 'asked' && !cell.relation.isSignBlank;
+    return hasBox ? isGiven(cells[i - 1]) && isGiven(cell) : [];
+  });
+  if (!areBetweenGiven.includes(true)) {
+    return undefined;
+  }
+
+  const link = areBetweenGiven.includes(false) ? 'a link between two given executions' : 'a link';
+  return `If ${link} has no witness, write “none”.`;
 }
 
 function witnessTask(cells: readonly TableCell[], model: Model): string | undefined {
@@ -50,21 +89,7 @@ function witnessTask(cells: readonly TableCell[], model: Model): string | undefi
     );
   }
 
-  // Every question allows for a link without a witness, so the task does not give one away.
-  return (
-    `In the blank of each link, name a witness: ${meaning}. ` +
-    'Any one will do. If a link has no witness, write “none”.'
-  );
-}
-
-/** Defines a witness. With uniform agreement or a deadline, more processes are witnesses. */
-export function witnessMeaning({ problem }: Model): string {
-  const view = 'the same view (input and received messages)';
-  const role = problem?.uniform
-    ? 'is correct in at least one execution, decides in both'
-    : 'is correct in both executions (it does not fail)';
-  const until = problem?.deadline ? ' until it decides' : '';
-  return `a process that ${role}, and has ${view} in both${until}`;
+  return `In the blank of each link, name a witness: ${meaning}. Any one will do.`;
 }
 
 /** Says which other answers are right, for a key that names only one witness of each link. */
@@ -93,14 +118,10 @@ export function otherExecutions(
     return undefined;
   }
 
-  const titles = [...new Set(open.map(askedTitle))];
+  const titles = [...new Set(open.flatMap(({ name }) => name ?? []))];
   const which = open.length === blanks.length ? 'each blank execution' : list(titles);
-  const usesValidity = open.some(
-    ({ decision }) => decision?.reason === 'validity' || decision?.required !== undefined,
-  );
-  const validity = usesValidity ? ', and the argument from validity still applies' : '';
   const sentences = [
-    `For ${which}, another execution in the model is also right if its links hold${validity}`,
+    `For ${which}, another execution in the model is also right if its links hold`,
     'The witnesses next to it depend on that choice',
     mustRuleOutCopies(steps, scope, options) && NO_COPIES,
   ];

@@ -25,7 +25,6 @@ import {
   linkReading,
   supposition,
 } from '../chain-decisions.js';
-import { hides } from '../hidden-parts.js';
 import { textbookTitle } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
 import type { Broadcast } from './drawn-senders.js';
@@ -65,19 +64,21 @@ export function levelsPicture(link: ProofLevel, options: LevelsOptions): ProofTa
     .flatMap((it) => it.shown)
     .map((execution) => ({ execution, name: options.ownLabels?.get(formatExecution(execution)) }));
   const values = titleValues(model, labelled, names);
-  const lead =
-    `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${linkReading(model)} ` +
+  const reading =
     'A ≈ is a chain of links, and each level opens the marked ≈ of the level above.' +
     (values ? ` The diagrams are shown for ${values}.` : '');
-  const subject = hides(options, 'steps') ? 'the chain' : levelTitle(whole, names);
+  const lead = `${isSketch ? `${FILLED_SKETCH_CAPTION} ` : ''}${linkReading(model)} ${reading}`;
+  const titleFor = (subject: string): string =>
+    `${isSketch ? 'A sketch of ' : ''}${subject}, level by level`;
   return proofTable(
     {
       kind: 'levels',
       model,
-      title: `${isSketch ? 'A sketch of ' : ''}${subject}, level by level`,
+      title: titleFor(levelTitle(whole, names)),
       lead: [lead],
+      asked: { title: titleFor('the chain'), reading },
       rows: withInheritedSenders(rows, model),
-      caption: hides(options, 'steps') ? undefined : crashPerRound(link, names),
+      caption: crashPerRound(link, names),
       sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
     },
     options,

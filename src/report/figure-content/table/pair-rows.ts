@@ -15,7 +15,7 @@ import { whyInvalid } from '../../../similarity/link/why-invalid.js';
 import { plural } from '../../../support/text/count.js';
 import { processNames } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
-import { hides } from '../hidden-parts.js';
+import { hasBlanks, hides } from '../hidden-parts.js';
 import { columnsOf, withAllMessages } from './excerpt-table.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
 import { tableRow } from './table-row.js';
@@ -43,10 +43,13 @@ export function linkRow(
     { ...before, relation: undefined },
     hasNews ? { ...after, marks: 'news' as const } : after,
   ];
-  const isOpen = hides(options, 'reasons');
-  const viewport = isOpen ? undefined : linkViewport(comparison, after, options);
+  // A zoom would point at the answer, and a key has the frames of its question.
+  const isWhole = hides(options, 'contents') || hasBlanks(options);
+  const viewport = isWhole ? undefined : linkViewport(comparison, after, options);
   const columns = viewport ? undefined : columnsOf({ model, steps });
-  const remark = isOpen ? undefined : linkSentences(comparison, after, options).join(' ');
+  const remark = hides(options, 'reasons')
+    ? undefined
+    : linkSentences(comparison, after, options).join(' ');
   return tableRow({ role: 'close-up', steps, viewport, columns, remark, ...plan }, model, options);
 }
 

@@ -5,11 +5,15 @@ import { isSame } from '../../../model/notation/same-execution.js';
 import type { ProofLevel } from '../../../proof/levels/level.js';
 import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import { hasBlanks } from '../hidden-parts.js';
+import { unusedLetters } from '../asked-titles.js';
+import { hasBlanks, hides, isBlank } from '../hidden-parts.js';
 import { highlightedWitness } from '../shown-links.js';
-import { hasFailure, indexedNames, type NameScope, nameDefinitions } from '../step-titles.js';
+import { hasFailure, type NameScope, nameDefinitions } from '../step-titles.js';
+import { isWordless } from '../wordless.js';
+import { withGivenInputs } from './given-inputs.js';
 import { otherAnswers, taskOf } from './instructions.js';
 import type { PlannedRow, PlannedStep, TableOptions } from './planned-row.js';
+import { settingFor, sizesUnderCaption } from './question-setting.js';
 import { tableRow } from './table-row.js';
 import { undrawnNotes } from './undrawn-notes.js';
 import { witnessNames } from './witness-boxes.js';
@@ -23,44 +27,107 @@ export interface PlannedProof
   extends Omit<ProofTable, 'rows' | 'description' | 'notes'>,
     Pick<NameScope, 'model'> {
   readonly rows: readonly PlannedRow[];
+  /** The words of a question, which has neither the argument nor its conclusion. */
+  readonly asked: { readonly title: string; readonly reading: string };
 }
 
 /** Builds the table for selected steps of a proof, and defines the textbook's names in it. */
 export function proofTable(
-  { model, rows, ...words }: PlannedProof,
-  given: ProofTableOptions,
+  { model, rows: planned, asked, ...words }: PlannedProof,
+  style: ProofTableOptions,
 ): ProofTable {
-  const { names = DEFAULT_NAMES, definitions } = given;
+  const { names = DEFAULT_NAMES, definitions } = style;
   const scope = { model, definitions };
-  const steps = rows.flatMap((it) => it.steps);
-  const blankIndices = blanksAmong(steps, scope, given);
-  const options = { ...given, blank: false, blankIndices };
-  const indexed = indexedNames({ steps, definitions });
-  const titled = (step: PlannedStep): PlannedStep => {
-    const isNumbered = blankIndices?.has(step.index) && (!step.name || hasFailure(step.name));
-    return isNumbered ? { ...step, askedName: indexed(step.index) } : step;
-  };
+  const blankIndices = blanksAmong(stepsIn(planned), scope, style);
+  const options = { ...style, blank: false, blankIndices };
+  const isQuestion = hides(options, 'argument');
   const isPrintedKey = hasBlanks(options) && options.solution && !options.isForReading;
   const listsWitnesses = isPrintedKey && options.blankWitnesses;
-  const built = rows.map((row) => {
-    const planned = listsWitnesses ? withAllWitnesses(row, model, options) : row;
-    return tableRow({ ...planned, steps: row.steps.map(titled) }, model, options);
-  });
-  // The notes are above the rows, so a question needs the same ones as its key.
-  const diagrams = built.flatMap((row) => row.cells.map((it) => (it.solution ?? it).diagram));
+
+  const prepared = withPreparedBlanks(planned, scope, options);
+  const rows = isQuestion ? withoutArgument(prepared) : prepared;
+  const steps = stepsIn(rows);
+  const built = rows.map((row) =>
+    tableRow(listsWitnesses ? withAllWitnesses(row, model, options) : row, model, options),
+  );
+
+  const setting = [words.sketchNote, settingFor(built, model, options), asked.reading];
+  const shownWords = isQuestion
+    ? {
+        ...words,
+        title: asked.title,
+        claim: undefined,
+        cellNote: undefined,
+        lead: [setting.filter(Boolean).join(' ')],
+        contradiction: undefined,
+        caption: undefined,
+      }
+    : words;
   const blankWitnesses = options.blankWitnesses && !listsWitnesses;
   const instructions = options.solution
-    ? { otherAnswers: otherAnswers(steps.map(titled), scope, { ...options, blankWitnesses }) }
-    : { task: taskOf(built, steps.map(titled), scope, options) };
+    ? { otherAnswers: otherAnswers(steps, scope, { ...options, blankWitnesses }) }
+    : { task: taskOf(built, steps, scope, options) };
+
+  // A caption replaces the lead, but a question still has to define its names.
+  const sizes = sizesUnderCaption(model, options);
+  const textbookNames = nameDefinitions(scope, steps, names);
+  const allDefinitions = [...textbookNames, ...(words.definitions ?? [])];
+  const opening = sizes
+    ? { sizes, definitions: isWordless(options) ? [] : allDefinitions }
+    : { lead: [...shownWords.lead, ...textbookNames] };
+
+  // The notes are above the rows, so a question needs the same ones as its key.
+  const diagrams = built.flatMap((row) => row.cells.map((it) => (it.solution ?? it).diagram));
   const table = {
-    ...words,
-    lead: [...words.lead, ...nameDefinitions(scope, steps, names)],
+    ...shownWords,
+    ...opening,
     ...(hasBlanks(options) && instructions),
     ...(isPrintedKey && { claim: `Solution. ${words.claim ?? ''}`.trim() }),
     notes: undrawnNotes(diagrams, options),
     rows: built,
   };
   return { ...table, description: describeTable(table) };
+}
+
+function stepsIn(rows: readonly PlannedRow[]): readonly PlannedStep[] {
+  return rows.flatMap((row) => row.steps);
+}
+
+/** Gives each blank execution the inputs that it shows, and a letter unless it has a name. */
+function withPreparedBlanks(
+  rows: readonly PlannedRow[],
+  scope: NameScope,
+  options: TableOptions,
+): readonly PlannedRow[] {
+  const steps = stepsIn(rows);
+  const titles = steps.map(({ name }) => name);
+  const nextLetter = unusedLetters(titles, scope);
+  const letters = new Map<bigint, string>();
+  const titled = steps.map((step) => {
+    const { index, name } = step;
+    if (!isBlank(index, options) || (name && !hasFailure(name))) {
+      return step;
+    }
+    const letter = letters.get(index) ?? nextLetter();
+    letters.set(index, letter);
+    return { ...step, name: letter };
+  });
+
+  const remaining = [...withGivenInputs(titled, scope, options)];
+  return rows.map((row) => ({ ...row, steps: remaining.splice(0, row.steps.length) }));
+}
+
+/** Leaves out the words that argue, and each row that only explains why a step is not a link. */
+function withoutArgument(rows: readonly PlannedRow[]): readonly PlannedRow[] {
+  return rows
+    .filter(({ steps }) => steps.every(({ marks }) => marks !== 'news'))
+    .map((row) => ({
+      ...row,
+      label: row.askedLabel,
+      cost: undefined,
+      explanation: undefined,
+      remark: undefined,
+    }));
 }
 
 /** A sign has room for only one witness, so a key lists all of them below the row. */
@@ -91,9 +158,9 @@ function blanksAmong(
     steps: inOrder.map((it) => ({ ...it, witness: undefined })),
   });
   const blanks = steps.filter((it) => chosen.has(it.index));
-  const isBlank = ({ execution }: PlannedStep): boolean =>
+  const isChosen = ({ execution }: PlannedStep): boolean =>
     blanks.some((it) => isSame(it.execution, execution, scope.model.rounds));
-  return new Set(steps.filter(isBlank).map((it) => it.index));
+  return new Set(steps.filter(isChosen).map((it) => it.index));
 }
 
 /** The sign for the consecutive parts from `first` to `last` of a valid chain. */

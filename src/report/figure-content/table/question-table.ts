@@ -5,9 +5,9 @@ import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import type { Work } from '../../../support/work.js';
 import { chainDecisions } from '../chain-decisions.js';
+import { isMereList } from '../chain-links.js';
 import { hasBlankExecutions, isBlank } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
-import { blankDefinitions } from './blank-names.js';
 import { chainRows } from './chain-rows.js';
 import { type ChainStep, chainSteps } from './chain-steps.js';
 import { namedTitle } from './chain-table.js';
@@ -54,7 +54,6 @@ export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<Ch
   const table: ChainTable = {
     ...shown,
     ...questionWords(excerpt, steps, question.rows, options),
-    definitions: [...(shown.definitions ?? []), blankDefinitions(steps, excerpt, options)],
     notes: question.notes,
     rowsWithin: rowsWithin && ((capacity) => completed(rowsWithin(capacity))),
     hasLargeCells: isForDrawing || shown.hasLargeCells,
@@ -76,8 +75,8 @@ function rowsForDrawing(
     return tableRow({ role: 'segment', steps: own, columns }, model, options);
   };
 
-  const isChain = steps.some((step) => step.relation);
-  if (!isChain) {
+  // The lines of a list do not overlap, but the rows of a table do.
+  if (isMereList(excerpt)) {
     return { rows: [rowOf(steps)] };
   }
 
@@ -92,7 +91,7 @@ function questionRow(row: TableRow, isKey = false): TableRow {
   return { ...row, cells: isKey ? cells.map(solved) : cells, isQuestion: true };
 }
 
-/** Fills in a blank execution. A given one also draws the senders that fail only in an answer. */
+/** Fills in a blank execution. */
 function solved(cell: TableCell): TableCell {
   const { diagram, notation, summary } = cell.solution ?? cell;
   return { ...cell, diagram, notation, summary };
@@ -107,8 +106,6 @@ function alternatives(
   if (!options.solution || isWordless(options)) {
     return [];
   }
-  const { decisions } = chainDecisions(excerpt, options);
-  const decided = steps.map((step, i) => ({ ...step, decision: decisions[i] }));
-  const others = otherExecutions(decided, excerpt, options);
+  const others = otherExecutions(steps, excerpt, options);
   return others ? [others] : [];
 }

@@ -9,7 +9,7 @@ import { runToEnd } from '../../../support/work.js';
 import { impossibility } from '../../chain/conclusion.js';
 import { SKETCH_REMARK } from '../../chain/status.js';
 import { chainDecisions } from '../chain-decisions.js';
-import { hides } from '../hidden-parts.js';
+import { asksSimilarity, hides } from '../hidden-parts.js';
 import { MAX_NAME_LENGTH, notationLine, ownName } from '../step-titles.js';
 import { titleValues } from '../title-values.js';
 import { isWordless } from '../wordless.js';
@@ -46,7 +46,7 @@ export function linkTable(excerpt: Excerpt, options: TableOptions): ChainTable {
   const row = linkRow(
     excerpt,
     steps,
-    {},
+    { asksSign: asksSimilarity(excerpt, options) },
     hides(options, 'contents') ? withAllMessages(options) : options,
   );
   const title = `${steps[0].name} ${signOf(row.cells[1]!)} ${steps[1].name}`;
@@ -67,7 +67,7 @@ export function linkTable(excerpt: Excerpt, options: TableOptions): ChainTable {
 export function similarityQuestion(excerpt: Excerpt, options: TableOptions): ChainTable {
   const [first, second] = endsOf(excerpt, options);
   const steps = [first, { ...second, relation: { kind: 'similar', witness: 0 } }] as const;
-  const rows = [linkRow(excerpt, steps, { asksSign: true }, { ...options, marks: false })];
+  const rows = [linkRow(excerpt, steps, { asksSign: true }, options)];
   return excerptTable(
     excerpt,
     { title: 'Are these two executions similar?', steps, rows },

@@ -51,7 +51,7 @@ export function visibleSteps(
 
   const cells = steps
     .filter((step) => !isBlank(step.index, options))
-    .map((step) => visibleCell(step, row.role));
+    .map((step) => visibleCell(step, row));
   const senders = drawnSenders(cells, plannedSenders(row, model, options));
 
   return steps.map((step) => ({ ...step, senders }));
@@ -99,11 +99,11 @@ function newsInWrongLink(
 }
 
 /** Describes an execution for `drawnSenders`, with the messages that explain its step. */
-function visibleCell(step: ComparedStep, role: PlannedRow['role']): VisibleCell {
+function visibleCell(step: ComparedStep, { role, asksSign }: PlannedRow): VisibleCell {
   const { execution, relation, marks, difference } = step;
   const changes = difference?.reason.changes ?? [];
   const news = difference?.news ?? [];
-  const isLink = relation?.kind !== 'connected';
+  const isLink = asksSign === true || relation?.kind !== 'connected';
 
   // Within a chain, a relay is a single arrow. Its sender's other arrows would seem to be new.
   const sources = marks === 'news' ? news : news.filter((message) => !isRelay(message, changes));

@@ -130,7 +130,9 @@ function expectTrueCells({ rows, notes }: ChainTable | ProofTable, { model, step
           (...at) => isDelivered(execution, ...at),
         ),
       );
-      expect(cell.name?.match(/[αβ].*/)?.[0]).toBe(names.get(cell.notation));
+      // A question may use letters instead of the textbook's names.
+      if (!/^[A-Z]+$/.test(cell.name ?? ''))
+        expect(cell.name?.match(/[αβ].*/)?.[0]).toBe(names.get(cell.notation));
       if (cell.relation)
         expectTrueSign(
           cell,
@@ -470,9 +472,10 @@ slowLaw([fc.boolean(), fc.nat()], { numRuns: draws(200) })(
     const question = draw({ chooseBlanks, blankWitnesses: true });
     const asked = question.rows.flatMap((it) => it.cells);
     for (const [i, { notation, summary }] of draw({})
-      .rows.flatMap((it) => it.cells)
+      .rows.filter(({ cells }) => cells.every((it) => it.relation?.kind !== 'different'))
+      .flatMap((it) => it.cells)
       .entries()) {
-      expect(asked[i]!.diagram.rows[0]!.value === '').toBe(notation === hidden);
+      expect(asked[i]!.summary === undefined).toBe(notation === hidden);
       expect(question.description.includes(`${summary}.`)).toBe(notation !== hidden);
     }
     expect(question.description.replace(/in which .*?\./g, '')).not.toMatch(/\bp\d/);

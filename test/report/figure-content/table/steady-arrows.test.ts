@@ -91,13 +91,13 @@ function messagesIn({ n, rounds }: Model): readonly (readonly [number, number, n
   return all.filter(([from, to]) => from !== to);
 }
 
-/** Checks every two neighbouring cells that are not blank. */
+/** Checks every two neighbouring cells that are not blank. A key's answers may draw more. */
 function expectSteadyArrows(cells: readonly TableCell[], { model, steps }: Excerpt): void {
   const executions = new Map(steps.map(({ execution }) => [formatExecution(execution), execution]));
   for (const [i, cell] of cells.slice(1).entries()) {
     const pair = [itemAt(cells, i), cell];
     const [first, second] = pair.map(({ notation }) => executions.get(notation));
-    if (first === undefined || second === undefined) {
+    if (first === undefined || second === undefined || pair[0]?.isAnswer !== cell.isAnswer) {
       continue;
     }
 

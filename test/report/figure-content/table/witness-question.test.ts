@@ -151,7 +151,7 @@ async function wordsOf(line: string) {
 
 test('a question in text starts with the task, and explains its diagrams last', async () => {
   const words = await wordsOf('-n 3 -f 1 --blank-witnesses --format text');
-  expect(words).toMatch(/^In the.*correct in both executions.*“none”\. Suppose/);
+  expect(words).toMatch(/^In the.*correct in both executions.*“none”\. A system of 3 processes/);
   expect(words).toMatch(/ lost .*crash .*Each diagram shows[^:]*$/);
 });
 
@@ -161,8 +161,14 @@ test.each([
   '-n 4 -f 1 --blank-executions 7,9 --blank-witnesses',
 ])('draw %s has the order of an exam question, and prints no decision', async (line) => {
   const words = await wordsOf(`${line} --format svg`);
-  const order = ['^Suppose', 'A witness', '“none”', 'arrive, but are not drawn', 'Each row starts'];
-  expect(words).toMatch(new RegExp([...order, ' lost ', 'If every link[^.]*\\.$'].join('.*')));
+  const order = [
+    '^A system',
+    'A witness',
+    '“none”',
+    'arrive, but are not drawn',
+    'Each row starts',
+  ];
+  expect(words).toMatch(new RegExp([...order, ' lost '].join('.*')));
   expect(words).not.toMatch(/decides|previous row|others are lost/);
   expect(await wordsOf(`${line} --format svg --solution`)).toMatch(/^Solution\./);
 });
@@ -170,7 +176,7 @@ test.each([
 test('prose has 10 points, and the task and the answers are bold', async () => {
   const line = 'draw -n 3 -f 1 --blank-witnesses --solution --format tikz';
   const { stdout } = await sameview(line);
-  expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{Suppose/);
+  expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{A system/);
   expect(stdout).toMatch(/scale=1(\.001)?\] at \S+ \{\\textbf\{In each box/);
   expect(stdout).toContain('{{\\boldmath\\textbf{$p_{1}$}}}');
 });
@@ -205,7 +211,7 @@ test("a page can end between a large key's lists, and TeX can place each part", 
 
 test("a caption takes the place of a question's task", async () => {
   const words = await wordsOf("-n 3 -f 1 --blank-witnesses --caption 'Zeugen?' --format svg");
-  expect(words).toMatch(/^Zeugen\? Each frame/);
+  expect(words).toMatch(/^n=3, f=1\. In α.* Zeugen\? Each frame/);
   expect(words.match(/Zeugen/g)).toHaveLength(1);
 });
 
@@ -221,11 +227,11 @@ test('the question for a wrong chain has the words of that for a right one', asy
   const wrong = right.replace(/^~.*# α_1\^1\n/m, '');
   const proseOf = async (name: string, text: string) => {
     const words = await wordsOf(`'${write(name, text)}' --blank-witnesses --format svg`);
-    return /^(.*?) lost .*(If every.*)/.exec(words)?.slice(1);
+    return /^.*? lost /.exec(words)?.[0];
   };
   expect(wrong).not.toBe(right);
   expect(await proseOf('wrong.chain', wrong)).toEqual(await proseOf('right.chain', right));
-  expect(await proseOf('wrong.chain', wrong)).toHaveLength(2);
+  expect(await proseOf('wrong.chain', wrong)).toContain('“none”');
 });
 
 test("a plan's key lists every witness of each link", async () => {
@@ -248,11 +254,6 @@ test.each(['svg', 'text'])('a question in %s defines the title of a blank', asyn
   const lines = ['sameview/chain 1', 'n=3 f=1', ...definitions, ...chain, ''];
   const words = await question(`'${write('own.chain', lines.join('\n'))}' --blank-executions 1`);
   expect(words).toMatch(/Let B = 000\. Let A_?j = B p_?0@1:p_?1\.\.p_?j\. The notation/);
-});
-
-test('a question on a part of a chain claims no contradiction', async () => {
-  const words = await wordsOf('-n 4 -f 2 --strip 2..11 --blank-witnesses --format svg');
-  expect(words).toMatch(/If every link has a witness, \S+ and \S+ decide the same value\.$/);
 });
 
 test('a name that is defined by cases gets only the case of its blank', async () => {

@@ -11,27 +11,25 @@ import { isWordless } from '../wordless.js';
 import type { PlannedStep, TableOptions } from './planned-row.js';
 
 /**
- * Defines the titles that determine a blank execution, as one paragraph. Students could not know
- * otherwise which execution the key expects. The text is empty if there is no such title.
+ * Defines the names among a question's titles, as one paragraph. Such a name also says which
+ * execution a blank is. The text is empty if there is no such title.
  */
-export function blankDefinitions(
-  steps: readonly Pick<PlannedStep, 'index' | 'name' | 'askedName' | 'execution'>[],
+export function titleDefinitions(
+  steps: readonly Pick<PlannedStep, 'name' | 'execution'>[],
   scope: NameScope,
   options: TableOptions,
 ): string {
-  const { names = DEFAULT_NAMES, blankIndices } = options;
+  const { names = DEFAULT_NAMES } = options;
   if (isWordless(options) || hides(options, 'contents')) {
     return '';
   }
 
-  const blanks = steps
-    .filter(({ index }) => blankIndices?.has(index))
-    .map(({ name = '', askedName = name, execution }) => ({ title: askedName, execution }))
-    .filter(({ title }) => isDefinedName(title, scope));
-  const equations = equationsFor(blanks, scope);
+  const titled = steps.map(({ name = '', execution }) => ({ title: name, execution }));
+  const defined = titled.filter(({ title }) => isDefinedName(title, scope));
+  const equations = equationsFor(defined, scope);
 
   const usesTextbook = !redefinesTextbookNames(scope.definitions);
-  const allText = [...blanks.map(({ title }) => title), ...equations].join(' ');
+  const allText = [...titled.map(({ title }) => title), ...equations].join(' ');
   const textbook = usesTextbook ? textbookDefinitions(allText, scope.model, names) : [];
   if (equations.length === 0) {
     return textbook.join(' ');
@@ -52,14 +50,14 @@ export function isDefinedName(title: string, { definitions }: NameScope): boolea
 }
 
 /**
- * Returns the equations that define the author's names among these blanks. They leave out their
+ * Returns the equations that define the author's names among these titles. They leave out their
  * conditions, so a name that is defined by cases is equated with its execution instead.
  */
 function equationsFor(
-  blanks: readonly (Pick<PlannedStep, 'execution'> & { readonly title: string })[],
+  titled: readonly (Pick<PlannedStep, 'execution'> & { readonly title: string })[],
   scope: NameScope,
 ): readonly string[] {
-  const equations = blanks.flatMap(({ title, execution }) => {
+  const equations = titled.flatMap(({ title, execution }) => {
     const needed = definitionsBehind(title, scope);
     const hasCases = needed.some(
       (one) =>
