@@ -1,6 +1,7 @@
 import { fitsBox, type TableCell } from '../../../draw/table/table.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { crashRound } from '../../../model/failures/delivery.js';
+import { withGivenFrames } from '../../../report/figure-content/table/table-row.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';
 import type { ExerciseSource, ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
 import type { Wording } from '../prose.js';
@@ -29,11 +30,11 @@ export function answerRow(
   { isSolved, names }: PaperCopy,
 ): Pick<PaperTask, 'picture' | 'key' | 'solution'> {
   const { model, texts } = source;
-  const cells = stepCells(model, steps, {
-    links: 'asked',
-    blank: isSolved ? [] : blank,
-    names,
-  }).map((cell, i): TableCell => ({ ...cell, isAnswer: drawn.includes(i) }));
+  const question = stepCells(model, steps, { links: 'asked', blank, names });
+  const shown = isSolved
+    ? withGivenFrames(stepCells(model, steps, { links: 'asked', names }), question)
+    : question;
+  const cells = shown.map((cell, i): TableCell => ({ ...cell, isAnswer: drawn.includes(i) }));
   if (!isSolved) {
     const hasRoom = cells.length < cellsAcross(model, cells.length);
     const spare = drawn.slice(0, hasRoom ? 1 : 0).map((i) => ({

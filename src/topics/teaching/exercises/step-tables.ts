@@ -2,8 +2,9 @@ import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.
 import type { Model } from '../../../kernel/model/model.js';
 import { relationTo } from '../../../report/figure-content/chain-links.js';
 import { failingIn } from '../../../report/figure-content/table/drawn-senders.js';
+import { withGivenInputs } from '../../../report/figure-content/table/given-inputs.js';
 import type { TableOptions } from '../../../report/figure-content/table/planned-row.js';
-import { tableRow } from '../../../report/figure-content/table/table-row.js';
+import { tableRow, withGivenFrames } from '../../../report/figure-content/table/table-row.js';
 import type { Names } from '../../../support/text/names.js';
 import type { ExerciseSteps } from '../exercise.js';
 
@@ -31,13 +32,16 @@ export function stepCells(
     marks: 'changes' as const,
   }));
   const senders = chain.flatMap((it, i) => (blank.includes(i) ? [] : failingIn(it.execution)));
-  const { cells } = tableRow({ role: 'segment', steps, senders }, model, {
+  const blankIndices = blank.length > 0 ? new Set(blank.map(BigInt)) : undefined;
+  // An exercise has its own task, which does not say to keep the inputs.
+  const asked = withGivenInputs(steps, { model }, { blankIndices, caption: false });
+  const { cells } = tableRow({ role: 'segment', steps: asked, senders }, model, {
     ...options,
     marks: links === 'judged',
     // Students need the values' full names, which a legend would let the cells shorten.
     legend: false,
     blankWitnesses: links === 'asked',
-    blankIndices: blank.length > 0 ? new Set(blank.map(BigInt)) : undefined,
+    blankIndices,
   });
   return cells.map((it) => ({ ...it, solution: undefined }));
 }
@@ -65,15 +69,22 @@ export function sheetTable(model: Model, ...lines: readonly (readonly TableCell[
   };
 }
 
-/** Draws a question in this look, or its solution with every link judged. */
+/**
+ * Draws a question in this look, or its solution with every link judged. The solution to a question
+ * with blanks keeps the given frames. In any other, the marks in the frames are the answer.
+ */
 export function questionSteps(
   model: Model,
   steps: ExerciseSteps,
   look: StepsLook,
 ): (isSolved: boolean, names?: Names) => ChainTable {
-  return (isSolved, names) =>
-    sheetTable(
-      model,
-      stepCells(model, steps, { ...(isSolved ? { links: 'judged' } : look), names }),
-    );
+  return (isSolved, names) => {
+    const question = stepCells(model, steps, { ...look, names });
+    if (!isSolved) {
+      return sheetTable(model, question);
+    }
+
+    const key = stepCells(model, steps, { links: 'judged', names });
+    return sheetTable(model, look.links === 'asked' ? withGivenFrames(key, question) : key);
+  };
 }
