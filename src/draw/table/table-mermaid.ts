@@ -1,12 +1,14 @@
 import { decisionPhrases } from '../model/decision.js';
 import { signOf } from '../model/picture.js';
 import { accessible, escapeMermaid } from '../render/mermaid.js';
-import { headingOf, type ProofTable, type TableCell } from './table.js';
+import { headingOf, openingOf, type ProofTable, type TableCell } from './table.js';
 
 /** A flowchart with one subgraph per row. The opened ≈ is a thick line. */
 export function tableMermaid(table: ProofTable): string {
   const { title, rows, sketchNote, contradiction } = table;
-  const instructions = table.task ?? table.otherAnswers;
+  // A question needs its setting and its definitions as well as its task.
+  const isQuestion = table.task !== undefined || table.sizes !== undefined;
+  const instructions = isQuestion ? openingOf(table).join(' ') : table.otherAnswers;
   const body = rows.flatMap((row, r) => [
     `subgraph l${r}["${escapeMermaid(headingOf(row) || ' ')}"]`,
     'direction LR',
