@@ -22,7 +22,13 @@ test.each([en, de])('a text in $language determines an execution, unless it is b
     );
   const executions = new Set(steps.map((it) => formatExecution(it.execution)));
   expect(new Set(steps.map((it) => textOf([it], []))).size).toBe(executions.size);
-  expect(new Set(steps.slice(1).map((it) => textOf([steps[0]!, it], [1]))).size).toBe(1);
+
+  // A blank shows the inputs that the link cannot change, and nothing else.
+  const withZeros = steps.slice(1).filter(({ execution }) => !execution.inputs.includes(1));
+  const blankTexts = new Set(withZeros.map((it) => textOf([steps[0]!, it], [1])));
+  expect([...blankTexts]).toEqual([
+    expect.stringContaining(`${texts.diagram.blank} p0 ${texts.diagram.input('0')}.`),
+  ]);
 });
 
 test.each([
