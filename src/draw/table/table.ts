@@ -13,7 +13,7 @@ export interface Table {
   readonly claim?: string | undefined;
   /** The paragraphs above the rows. */
   readonly lead: readonly string[];
-  /** The sizes of a question or key. They replace the lead if the user gives a caption. */
+  /** The sizes of a question or key. They remain if a caption replaces the lead. */
   readonly sizes?: string | undefined;
   /** Says what a cell is. It follows the lead's first paragraph, or is on the first row's slide. */
   readonly cellNote?: string | undefined;
@@ -168,16 +168,17 @@ export function sentenceOf(note: string): string {
 export function withTableCaption<T extends ChainTable | ProofTable>(table: T, caption = ''): T {
   const scenes = table.kind === 'chain-table' && table.scenes;
   const isTask = table.kind === 'chain-table' && table.question !== undefined;
+  const sizes = table.sizes ? [`${table.sizes}.`] : [];
   // In a chain's table, the definitions say which executions it shows.
   const keepsDefinitions = table.sizes !== undefined || (caption && table.kind === 'chain-table');
   return {
     ...table,
     claim: undefined,
-    lead: table.sizes ? [`${table.sizes}.`] : [],
+    lead: [],
     cellNote: undefined,
     task: (isTask && caption) || undefined,
     otherAnswers: undefined,
-    definitions: keepsDefinitions ? (table.definitions ?? []) : [],
+    definitions: keepsDefinitions ? [...sizes, ...(table.definitions ?? [])] : [],
     rows: table.rows.map((row) => (row.role === 'close-up' ? { ...row, remark: undefined } : row)),
     contradiction: undefined,
     caption: (!isTask && caption) || undefined,
