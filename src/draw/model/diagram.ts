@@ -5,7 +5,9 @@ import type { Event, Message, Run } from '../../model/events/run.js';
 import { OMISSION_SIGNS } from '../../model/failures/omissions.js';
 import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
+import { itemAt } from '../../support/collections/item-at.js';
 import type { Changes } from './changes.js';
+import { isCrashAtStart } from './crash-at-start.js';
 import type { ShownOmissions } from './describe.js';
 import { type Column, type Grid, grid, type Spot } from './grid.js';
 
@@ -27,6 +29,8 @@ export interface Row {
   readonly lit: Spot | 'end' | undefined;
   /** Where the process crashes, which can be before this panel. */
   readonly crash: Spot | 'before' | undefined;
+  /** Set if no message of the crash's round reaches a running process, whether drawn or not. */
+  readonly crashesAtStart?: boolean | undefined;
   readonly omits?: ShownOmissions | undefined;
   readonly isByzantine?: boolean | undefined;
   /** The point from which the process can distinguish this execution from the other one. */
@@ -286,9 +290,22 @@ class DiagramBuilder {
       emphasis,
       lit: this.#litUntil(process, log.length),
       crash: crash < 0 ? undefined : this.grid.spotOf(process, crash),
+      ...(this.#crashesAtStart(log, process) && { crashesAtStart: true }),
       omits: this.#omissions(process),
       ...(this.run.byzantine?.includes(process) && { isByzantine: true }),
     };
+  }
+
+  #crashesAtStart(log: readonly Event[], process: number): boolean {
+    const crash = log.findIndex((event) => event.kind === 'crash');
+    if (crash < 0 || this.grid.spotOf(process, crash)?.side !== 'start') {
+      return false;
+    }
+
+    const sent = log.flatMap((event) => (event.kind === 'send' ? event.message : []));
+    const round = this.#crashRounds[process];
+    const lastSent = sent.filter((message) => this.run.messages[message]?.round === round);
+    return isCrashAtStart(lastSent.map((message) => itemAt(this.#fates, message)));
   }
 
   #value(log: readonly Event[]): string | undefined {

@@ -2,6 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import type { CausalPast } from '../../model/causal-past.js';
 import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../../similarity/link/link-marks.js';
+import { isCrashAtStart } from './crash-at-start.js';
 import {
   type Arrow,
   type Diagram,
@@ -80,7 +81,7 @@ class DiagramBuilder {
   }
 
   row(process: number): Row {
-    const { shown, marks, past } = this.drawing;
+    const { model, shown, marks, past } = this.drawing;
     const value = shown.execution.inputs[process];
     return {
       process,
@@ -89,6 +90,7 @@ class DiagramBuilder {
       emphasis: this.#emphasis(process === past?.process),
       lit: this.#litUntil(process),
       crash: this.#crashSpot(process),
+      ...(crashesAtStart(model, shown, process) && { crashesAtStart: true }),
       omits: this.#omissions(process),
     };
   }
@@ -242,6 +244,15 @@ function omittedRow({ first, count: omitted }: OmittedProcesses): Row {
     lit: undefined,
     crash: 'before',
   };
+}
+
+/** Whether a process crashes, and its cross belongs at the start of that round. */
+export function crashesAtStart({ n }: Model, shown: ComparedExecution, process: number): boolean {
+  const round = shown.crashOf(process)?.round;
+  if (round === undefined) {
+    return false;
+  }
+  return isCrashAtStart(Array.from({ length: n }, (_, to) => fateOf(shown, process, to, round)));
 }
 
 /** A message to a process that takes no step in the round is `unseen`, even if it is lost. */

@@ -2,6 +2,7 @@ import stringWidth from 'fast-string-width';
 import { axisOf, isBoxed } from '../layout/diagram/axes/axis-of.js';
 import { boxLines } from '../layout/diagram/step-box.js';
 import { axisKindOf } from '../model/axis-kind.js';
+import { hasCrashAtStart } from '../model/crash-at-start.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 import type { Spot } from '../model/grid.js';
 
@@ -104,12 +105,14 @@ function textWidth(marks: readonly Mark[]): number {
   return Math.max(0, ...widths);
 }
 
-/** The rows of the processes that send a message or crash in a column. */
-function sendersIn({ arrows, marks }: Diagram, column: number): readonly number[] {
+/** The rows of the processes that send or crash in a column. Crashes at its start come first. */
+function sendersIn(diagram: Diagram, column: number): readonly number[] {
+  const { arrows, marks } = diagram;
   const crashes = marks.filter((mark) => mark.kind === 'crash');
   const spots = [...arrows.map((arrow) => arrow.from), ...crashes.map((mark) => mark.at)];
   const rows = spots.filter((spot) => spot.column === column).map((spot) => spot.row);
-  return [...new Set(rows)].sort((a, b) => a - b);
+  const rank = (row: number): number => (hasCrashAtStart(diagram, { row, column }) ? 0 : 1);
+  return [...new Set(rows)].sort((a, b) => rank(a) - rank(b) || a - b);
 }
 
 /**

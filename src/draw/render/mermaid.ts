@@ -1,5 +1,6 @@
 import { isFault } from '../../model/failures/omissions.js';
 import { isBoxed } from '../layout/diagram/axes/axis-of.js';
+import { hasCrashAtStart } from '../model/crash-at-start.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
@@ -98,7 +99,7 @@ function rowLines(row: Row, violation: Diagram['violation']): readonly string[] 
   ];
 }
 
-/** Lists the messages sent in a column first, followed by the other events. */
+/** Lists a column's events: the crashes at its start, its messages, and then the others. */
 function columnLines(diagram: Diagram, column: number): readonly string[] {
   const { arrows, marks, rows } = diagram;
   const nameOf = (row: number) => `p${rows[row]!.process}`;
@@ -108,10 +109,13 @@ function columnLines(diagram: Diagram, column: number): readonly string[] {
       const [from, to] = [nameOf(it.from.row), nameOf(it.to.row)];
       return `  ${from}${arrowSymbol(it)}${to}: ${arrowText(it, diagram)}`;
     });
-  const events = marks
-    .filter((mark) => mark.at.column === column && (mark.kind !== 'compute' || mark.text))
-    .map((mark) => note(nameOf(mark.at.row), markText(mark, diagram)));
-  return [...messages, ...events];
+  const events = marks.filter(
+    (mark) => mark.at.column === column && (mark.kind !== 'compute' || mark.text),
+  );
+  const isFirst = ({ kind, at }: Mark) => kind === 'crash' && hasCrashAtStart(diagram, at);
+  const noteOf = (mark: Mark) => note(nameOf(mark.at.row), markText(mark, diagram));
+  const later = events.filter((mark) => !isFirst(mark));
+  return [...events.filter(isFirst).map(noteOf), ...messages, ...later.map(noteOf)];
 }
 
 function arrowSymbol({ fate, tampered }: Arrow): string {

@@ -1,5 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { groupBy } from '../../support/collections/groups.js';
+import { hasCrashAtStart } from '../model/crash-at-start.js';
 import { type Arrow, type Diagram, type Row, rowName } from '../model/diagram.js';
 import type { Glyphs } from '../render/glyphs.js';
 
@@ -50,12 +51,15 @@ function inputOf(row: Row, glyphs: Glyphs): string {
 }
 
 /** The messages of each sender in a round, without those to processes that have crashed. */
-function lanesIn({ arrows }: Diagram, column: number): readonly (readonly Arrow[])[] {
-  const sent = arrows.filter((it) => it.from.column === column && it.fate !== 'unseen');
-  return [...groupBy(sent, (it) => it.from.row).values()];
+function lanesIn(diagram: Diagram, column: number): readonly (readonly Arrow[])[] {
+  const sent = diagram.arrows.filter((it) => it.from.column === column && it.fate !== 'unseen');
+  // The messages of a process that crashes at the start of the round are next to its cross.
+  const rank = ({ from }: Arrow): number => (hasCrashAtStart(diagram, from) ? 0 : 1);
+  const inOrder = sent.toSorted((a, b) => rank(a) - rank(b));
+  return [...groupBy(inOrder, (it) => it.from.row).values()];
 }
 
-/** A crash is at the end of its round, and the mark of a changed crash at the start. */
+/** A crash is the first or the last character of its round, and may be marked as changed. */
 function roundLines(
   diagram: Diagram,
   column: number,
@@ -69,6 +73,8 @@ function roundLines(
   return diagram.rows.map((_, y) => {
     const crash = crashes.get(y);
     if (crash && crash.at.column < column) return ' '.repeat(1 + 2 * width);
+    if (crash && hasCrashAtStart(diagram, { row: y, column }))
+      return (glyphs.crash + (crash.changed ? glyphs.changed : '')).padEnd(1 + 2 * width);
     const events = lanes
       .map((lane) => eventIn(lane, y, glyphs))
       .join('')

@@ -1,5 +1,4 @@
-import type { Model } from '../../kernel/model/model.js';
-import { LONE_CROSS_NOTE, UNDRAWN_NOTE } from '../../report/figure-content/table/undrawn-notes.js';
+import { UNDRAWN_NOTE } from '../../report/figure-content/table/undrawn-notes.js';
 import { PLAN } from '../tour/ends.js';
 import { NOTATION_NOTE } from '../views/step-words.js';
 import { prose, type ScreenLine, SPACER } from './lines.js';
@@ -31,9 +30,8 @@ const KEYS: readonly (readonly [keys: string, meaning: string])[] = [
 const TERMS =
   'A view is an input and the messages received, and a witness is such a correct process.';
 
-export function helpLines(model: Model, width: number): readonly ScreenLine[] {
-  const cross = model.failures === 'message-loss' ? '' : `, and ${LONE_CROSS_NOTE}`;
-  const undrawn = `In a diagram, ${UNDRAWN_NOTE}${cross}.`;
+export function helpLines(width: number): readonly ScreenLine[] {
+  const undrawn = `In a diagram, ${UNDRAWN_NOTE}.`;
   return [
     ...KEYS.flatMap(([keys, meaning]) => prose(meaning, width, undefined, keys.padEnd(11))),
     ...[`${PLAN[1]} ${TERMS}`, NOTATION_NOTE, undrawn].flatMap((paragraph) => [

@@ -68,7 +68,7 @@ interface ScreenWindow extends Pick<TerminalState, 'top' | 'left'> {
 function windowOf(state: TerminalState, { columns, rows }: TerminalSize): ScreenWindow {
   const footer = footerOf(state, columns);
   const room = rows - footer.length;
-  const all = state.showsHelp ? helpLines(state.subject.model, columns) : stepLines(state, columns);
+  const all = state.showsHelp ? helpLines(columns) : stepLines(state, columns);
   let surplus = all.length - room;
   const lines = all.filter((it) => it !== SPACER || surplus-- <= 0);
   const maxLeft = lines.reduce((most, it) => Math.max(most, stringWidth(it.text) - columns), 0);

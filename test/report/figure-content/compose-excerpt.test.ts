@@ -127,7 +127,7 @@ law([excerpts, fc.integer({ min: 40, max: 160 })], { numRuns: draws(200) })(
     );
     const read = byProcess[0]!.map((_, i) => {
       const cell = byProcess.map((it) => it[i]!);
-      const sender = cell.findIndex((it) => it.includes('●'));
+      const sender = cell.findIndex((it) => /●|X/.test(it));
       return cell.map((it) => ({
         input: it[0],
         misses: it.includes('X') ? 'crashed' : it.includes('ø') ? [sender] : [],

@@ -1,3 +1,5 @@
+import type { Arrow } from '../../model/diagram.js';
+import type { Spot } from '../../model/grid.js';
 import type { CentredBox, Point } from '../figure.js';
 
 /** The line of an arrow. */
@@ -19,4 +21,10 @@ export function isCrossed({ at, width, height }: CentredBox, { from, to }: Segme
   // Both sides of the comparison are multiplied by the segment's length, which avoids a division.
   const distance = Math.abs((at.x - from.x) * dy - (at.y - from.y) * dx);
   return distance <= (Math.abs(dy) * width + Math.abs(dx) * height) / 2;
+}
+
+/** Whether an arrow crosses a spot's line, and is in transit in or next to the spot's column. */
+export function passes({ from, to }: Arrow, { row, column, side }: Spot): boolean {
+  const lastColumn = side === 'start' ? column : column + 1;
+  return (from.row - row) * (to.row - row) < 0 && from.column <= lastColumn && column <= to.column;
 }

@@ -1,6 +1,7 @@
 import { groupBy } from '../../../support/collections/groups.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { hasRoundNumbers } from '../../model/axis-kind.js';
+import { hasCrashAtStart } from '../../model/crash-at-start.js';
 import { type Arrow, type Diagram, discOf, type Mark, rowName } from '../../model/diagram.js';
 import type { Spot } from '../../model/grid.js';
 import { measure } from '../../model/label.js';
@@ -11,7 +12,7 @@ import { decisionWidth } from './axes/mark-widths.js';
 import { roundInset } from './axes/round-axes.js';
 import type { LossBar, PlacedColumns, TimeAxis } from './axes/time-axis.js';
 import { crashPlace, squareAround } from './crash-place.js';
-import { isCrossed, type Segment } from './crossing.js';
+import { isCrossed, passes, type Segment } from './crossing.js';
 import { isInFramedColumn } from './drawn-part.js';
 import type { Metrics } from './metrics.js';
 import { boxSize } from './step-box.js';
@@ -141,6 +142,19 @@ export class Geometry {
     return left + (right - left) * (column - whole);
   }
 
+  /** Returns where an arrow begins. After a crash at the start of a round, that is at the cross. */
+  tail(arrow: Arrow): Point {
+    if (!hasCrashAtStart(this.diagram, arrow.from)) {
+      return this.point(arrow.from);
+    }
+
+    // It points away from the centre of the cross, and begins just outside of it.
+    const centre = this.crash(arrow.from);
+    const tip = this.tip(arrow);
+    const extent = Math.max(Math.abs(tip.x - centre.x), Math.abs(tip.y - centre.y));
+    return along(centre, tip, (1.5 * this.metrics.cross) / extent);
+  }
+
   /** Returns where an arrow ends: at its bar if it is lost, and just short of a receiver's dot. */
   tip(arrow: Arrow): Point {
     const to = this.point(arrow.to);
@@ -170,21 +184,23 @@ export class Geometry {
     return along(this.point(arrow.from), this.point(arrow.to), share);
   }
 
-  /** Returns the centre of a crash. In a round, it moves to a gap between the arrows. */
+  /** Returns the centre of a crash. */
   crash(at: Spot): Point {
-    const preferred = moved(this.point(at), this.#columns.crashOffset(at));
-    if (at.side !== 'start') {
-      return preferred;
-    }
-
-    const place = this.#crashesByRow.get(at.row) ?? this.#crashBetweenArrows(at, preferred);
+    const place = this.#crashesByRow.get(at.row) ?? this.#placeCrash(at);
     this.#crashesByRow.set(at.row, place);
     return place;
   }
 
-  #crashBetweenArrows(at: Spot, preferred: Point): Point {
+  /** A crash that follows its arrows moves to a gap between them, but never to the round's start. */
+  #placeCrash(at: Spot): Point {
+    const preferred = moved(this.point(at), this.#columns.crashOffset(at));
+    if (at.side !== 'start' || hasCrashAtStart(this.diagram, at)) {
+      return preferred;
+    }
+
     const { cross } = this.metrics;
-    const range = { preferred, left: this.x(at) + 2 * cross, right: this.endOf(at.column) - cross };
+    const left = Math.max(this.x(at) + 2 * cross, this.endOf(at.column - 2 / 3));
+    const range = { preferred, left, right: this.endOf(at.column) - cross };
     const nearby = this.diagram.arrows.filter(
       (arrow) =>
         arrow.from.column === at.column && (arrow.from.row === at.row || passes(arrow, at)),
@@ -209,7 +225,7 @@ export class Geometry {
   }
 
   #segments(arrow: Arrow): readonly Segment[] {
-    const from = this.point(arrow.from);
+    const from = this.tail(arrow);
     const to = this.tip(arrow);
     const turn = this.turn(arrow);
     if (turn === undefined) {
@@ -269,12 +285,6 @@ export class Geometry {
     const right = this.end + this.metrics.edge + size.width / 2;
     return [left, right].map((x) => ({ at: { x, y: 0 }, ...size }));
   }
-}
-
-/** Whether an arrow crosses a spot's line, and is in transit in or next to the spot's column. */
-function passes({ from, to }: Arrow, { row, column, side }: Spot): boolean {
-  const lastColumn = side === 'start' ? column : column + 1;
-  return (from.row - row) * (to.row - row) < 0 && from.column <= lastColumn && column <= to.column;
 }
 
 /** Whether rounds are numbered. A small diagram with a single round needs no number. */

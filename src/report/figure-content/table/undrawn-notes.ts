@@ -4,7 +4,6 @@ import { isWordless } from '../wordless.js';
 import type { TableOptions } from './planned-row.js';
 
 export const UNDRAWN_NOTE = 'undrawn messages between running processes arrive';
-export const LONE_CROSS_NOTE = 'a cross without arrows means a crash before sending in that round';
 
 /** Says how to read the messages that these cells leave out. */
 export function undrawnNotes(
@@ -16,7 +15,6 @@ export function undrawnNotes(
   if (options.lost === 'hide')
     return ['only some senders are drawn, and only their messages that arrive'];
   if (options.isQuestion) return questionNotes(diagrams, sparse);
-  if (sparse.some(hasLoneCross)) return [UNDRAWN_NOTE, LONE_CROSS_NOTE];
   const [sender, other] = singleSenders(diagrams, sparse);
   if (sender)
     return [
@@ -32,8 +30,7 @@ function questionNotes(
   diagrams: readonly Diagram[],
   sparse: readonly Diagram[],
 ): readonly string[] {
-  const hasCross = sparse.some(hasLoneCross);
-  const [sender, other] = hasCross ? [] : singleSenders(diagrams, sparse);
+  const [sender, other] = singleSenders(diagrams, sparse);
   if (sender) {
     const whose = other ? 'one sender’s' : `${sender}’s`;
     return [
@@ -46,16 +43,16 @@ function questionNotes(
   return [
     'each frame is an execution, and shows the messages that matter in its row; ' +
       `all other ${others} arrive, but are not drawn`,
-    ...(hasCross ? [LONE_CROSS_NOTE] : []),
   ];
 }
 
-/** The senders that are drawn, if each diagram has one round and at most one of them. */
+/** The drawn senders, if each diagram has one round, at most one of them, and no other crash. */
 function singleSenders(
   diagrams: readonly Diagram[],
   sparse: readonly Diagram[],
 ): readonly string[] {
   if (!diagrams.every((it) => it.hasOneSender && it.columns.length === 1)) return [];
+  if (sparse.some(hasLoneCross)) return [];
   const names = sparse.flatMap(({ arrows, rows }) => arrows.map((it) => rows[it.from.row]!.name));
   return [...new Set(names)].flatMap((name) => name || []);
 }

@@ -68,8 +68,8 @@ function deliveries(
   );
 }
 
-/** Reads a cell by the rules in the figure's notes, which must cover every undrawn message. */
-function readCell(model: Model, { arrows, marks }: Diagram, notes: readonly string[]) {
+/** Reads a cell by its crosses and the figure's notes, which must cover every undrawn message. */
+function readCell(model: Model, { rows, arrows, marks }: Diagram, notes: readonly string[]) {
   const isRunning = (p: number, round: number) =>
     !marks.some(({ kind, at }) => kind === 'crash' && at.row === p && at.column < round);
   return deliveries(model, isRunning, (from, to, round) => {
@@ -77,9 +77,8 @@ function readCell(model: Model, { arrows, marks }: Diagram, notes: readonly stri
       (it) => it.from.row === from && it.to.row === to && it.to.column === round - 1,
     );
     if (arrow || !isRunning(from, round - 1)) return arrow?.fate === 'received';
-    expect(notes.join()).toMatch(
-      isRunning(from, round) ? /arrive|no others are lost/ : /cross without/,
-    );
+    if (isRunning(from, round)) expect(notes.join()).toMatch(/arrive|no others are lost/);
+    else expect(rows[from]?.crashesAtStart).toBe(true);
     return isRunning(from, round);
   });
 }

@@ -1,7 +1,9 @@
 import { itemAt } from '../../../../support/collections/item-at.js';
+import { hasCrashAtStart } from '../../../model/crash-at-start.js';
 import type { Arrow, Diagram } from '../../../model/diagram.js';
 import type { Spot } from '../../../model/grid.js';
 import { measure } from '../../../model/label.js';
+import { passes } from '../crossing.js';
 import type { Metrics } from '../metrics.js';
 import { barPlace } from './loss-bar.js';
 import { decisionWidth, fullBarRadius, lastMarks, textOverhang } from './mark-widths.js';
@@ -14,13 +16,12 @@ export const ROUND_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, ro
     edges: rounds.edges,
     overhang: textOverhang(diagram, metrics),
     middleOf: (column) => rounds.middleOf(column),
-    // A process crashes just after it sends its last messages.
-    crashOffset: ({ column }) => metrics.pad + rounds.widthOf(column) / 10,
+    crashOffset: (at) => rounds.crashOffset(at),
     lossBar: ({ column }) => rounds.barBeforeArrowheads(column),
   };
 });
 
-/** A table's cell has narrow rounds with few arrows, so it draws crashes and losses late. */
+/** A table's cell has narrow rounds with few arrows, so it draws losses late. */
 export const CELL_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, rowHeight) => {
   const rounds = new Rounds(diagram, metrics, left, rowHeight);
   const decisions = lastMarks(diagram).filter((mark) => mark.text);
@@ -28,11 +29,7 @@ export const CELL_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, row
     edges: rounds.edges,
     overhang: Math.max(0, ...decisions.map((mark) => decisionWidth(diagram, mark, metrics))),
     middleOf: (column) => rounds.middleOf(column),
-    crashOffset({ column }) {
-      // The cross is 3.5 radii before the end of its round, but never in the first 65% of it.
-      const width = rounds.widthOf(column);
-      return Math.max(0.65 * width, width - 3.5 * metrics.cross);
-    },
+    crashOffset: (at) => rounds.crashOffset(at),
     lossBar(to) {
       if (hasArrowhead(diagram, to)) {
         return rounds.barBeforeArrowheads(to.column);
@@ -92,6 +89,39 @@ class Rounds {
       departure: itemAt(this.edges, column) + roundInset(this.metrics),
       arrival: itemAt(this.edges, column + 1) - roundInset(this.metrics),
     };
+  }
+
+  /** Returns how far after the departure of its round's messages a crash is drawn. */
+  crashOffset(at: Spot): number {
+    if (hasCrashAtStart(this.diagram, at)) {
+      return this.#offsetAtStart(at);
+    }
+
+    // In a narrow round, the arrows need more than half of it to get clear of the cross.
+    const width = this.widthOf(at.column);
+    const middle = width / 2 - roundInset(this.metrics);
+    return Math.max(middle, Math.min(0.65 * width, 5 * this.metrics.cross));
+  }
+
+  /** A cross at the start moves towards its round's edge to stay ahead of the passing arrows. */
+  #offsetAtStart(at: Spot): number {
+    const { diagram, metrics, rowHeight } = this;
+    const { cross } = metrics;
+    const { departure, arrival } = this.messageEnds(at.column);
+    const bar = this.barBeforeArrowheads(at.column).x;
+
+    // The latest offset at which the cross is clear of each arrow that passes its line.
+    const passing = diagram.arrows.filter((arrow) => passes(arrow, at));
+    const limits = passing.map(({ from, to, fate }) => {
+      const run = (fate === 'lost' ? bar : arrival) - departure;
+      const rowsToCross = Math.abs(at.row - from.row) - cross / rowHeight;
+      return (run * rowsToCross) / Math.abs(to.row - from.row) - 1.3 * cross;
+    });
+
+    const edge = -roundInset(metrics);
+    const preferred = edge + Math.min(2.2 * cross, this.widthOf(at.column) / 3);
+    const earliest = edge + 0.8 * cross;
+    return Math.max(earliest, Math.min(preferred, ...limits));
   }
 
   /** Returns a bar in a gap between the arrows. It covers at most 62% of the way to the nearest. */

@@ -12,10 +12,11 @@ import { endsAtBar } from './messages.js';
 
 export function messageKey(geometry: Geometry, arrow: Arrow): string {
   const { from, to, fate, tampered, control, cut, reach, tells } = arrow;
-  // The place of a bar, and the way to it, depend on the other arrows.
+  // The places of a bar and of a cross, and the way between them, depend on the other arrows.
+  const tailX = geometry.tail(arrow).x;
   const barX = endsAtBar(arrow) ? geometry.lossBar(to).x : undefined;
   const turnX = geometry.turn(arrow)?.x;
-  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${barX} ${turnX}`;
+  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${tailX} ${barX} ${turnX}`;
   return `${course} ${fate} ${tampered} ${control} ${tells} ${shownEmphasis(arrow)}`;
 }
 
@@ -43,5 +44,5 @@ export function lineKey(_: Geometry, row: Row): string {
 }
 
 export function nameKey(_: Geometry, row: Row): string {
-  return JSON.stringify({ ...row, crash: undefined });
+  return JSON.stringify({ ...row, crash: undefined, crashesAtStart: undefined });
 }

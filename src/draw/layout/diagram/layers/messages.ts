@@ -23,7 +23,7 @@ export function sentPerColumn(
 
 /** Draws a message as a line, perhaps with bends, that has a head if it arrives in this panel. */
 export function message(geometry: Geometry, arrow: Arrow): readonly Item[] {
-  const from = geometry.point(arrow.from);
+  const from = geometry.tail(arrow);
   const tip = geometry.tip(arrow);
   // The news of a change is wavy, because a thick arrow would be taken for a restored message.
   if (arrow.tells && !arrow.changed) {
