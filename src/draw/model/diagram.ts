@@ -72,7 +72,7 @@ export interface Arrow {
   readonly cut: 'from' | 'to' | undefined;
   /** The letter that identifies the message's parts across panels. */
   readonly letter?: string | undefined;
-  /** How far a lost message follows its intended path before turning to its bar, from 0 to 1. */
+  /** If a lost message must keep its course: the share of it, from 0 to 1, after which it stops. */
   readonly reach?: number | undefined;
   /** Space is reserved for the message, but it is not drawn yet. */
   readonly hidden?: boolean | undefined;

@@ -161,11 +161,13 @@ export class Geometry {
     if (arrow.cut === 'to' || arrow.fate === 'unseen') {
       return to;
     }
-    if (arrow.fate === 'lost') {
-      return { x: this.lossBar(arrow.to).x, y: to.y };
-    }
 
     const from = this.point(arrow.from);
+    if (arrow.fate === 'lost') {
+      const { reach } = arrow;
+      return reach ? along(from, to, reach) : { x: this.lossBar(arrow.to).x, y: to.y };
+    }
+
     const gap = this.metrics.dot / 2;
     return along(to, from, gap / distance(from, to));
   }
@@ -173,15 +175,6 @@ export class Geometry {
   /** Returns the bar that stops all the messages that are lost on their way to a spot. */
   lossBar(to: Spot): LossBar {
     return this.#columns.lossBar(to);
-  }
-
-  /** Returns where a lost message turns to its bar, if a straight line would hide another one. */
-  turn(arrow: Arrow): Point | undefined {
-    const share = arrow.fate === 'lost' ? this.#columns.turnOf?.(arrow) : undefined;
-    if (share === undefined) {
-      return undefined;
-    }
-    return along(this.point(arrow.from), this.point(arrow.to), share);
   }
 
   /** Returns the centre of a crash. */
@@ -205,7 +198,7 @@ export class Geometry {
       (arrow) =>
         arrow.from.column === at.column && (arrow.from.row === at.row || passes(arrow, at)),
     );
-    const segments = nearby.flatMap((arrow) => this.#segments(arrow));
+    const segments = nearby.map((arrow) => this.#segment(arrow));
     return crashPlace(range, cross, segments);
   }
 
@@ -221,20 +214,11 @@ export class Geometry {
 
   /** Whether none of these messages passes through a box. */
   isClear(place: CentredBox, arrows = this.diagram.arrows): boolean {
-    return !arrows.some((arrow) => this.#segments(arrow).some((it) => isCrossed(place, it)));
+    return !arrows.some((arrow) => isCrossed(place, this.#segment(arrow)));
   }
 
-  #segments(arrow: Arrow): readonly Segment[] {
-    const from = this.tail(arrow);
-    const to = this.tip(arrow);
-    const turn = this.turn(arrow);
-    if (turn === undefined) {
-      return [{ from, to }];
-    }
-    return [
-      { from, to: turn },
-      { from: turn, to },
-    ];
+  #segment(arrow: Arrow): Segment {
+    return { from: this.tail(arrow), to: this.tip(arrow) };
   }
 
   /** Returns the centre of a row's input. */

@@ -81,3 +81,13 @@ test.each(SIZES)('no lost message hides another with n=$n and rounds=$rounds', (
     }
   }
 });
+
+test.each(SIZES)('a lost message is one straight line with n=$n and rounds=$rounds', (size) => {
+  const lines = linesOf(table(size.n, size.rounds, 0));
+  const bars = lines.filter(({ role }) => role === 'stop');
+  const stops = bars.map(({ from, to }) => along(from, to, 0.5));
+
+  for (const lost of lines.filter(({ role }) => role === 'lost')) {
+    expect(stops.some((stop) => distance(stop, lost.to) < 0.01)).toBe(true);
+  }
+});

@@ -212,10 +212,11 @@ law([subjects, fc.integer({ min: 400, max: 900 })], { numRuns: draws(300) })(
         expect(isTaken || geometry.tip(lost).x === end.x).toBe(true);
 
         // Extended to the end of the round, the lines that leave one sender are well apart.
-        const from = geometry.point(lost.from);
+        const run = end.x - geometry.x(lost.from);
         const aimOf = (arrow: Arrow) => {
-          const tip = geometry.turn(arrow) ?? geometry.tip(arrow);
-          return ((tip.y - from.y) * (end.x - from.x)) / (tip.x - from.x) / geometry.rowHeight;
+          const tail = geometry.tail(arrow);
+          const tip = geometry.tip(arrow);
+          return ((tip.y - tail.y) * run) / (tip.x - tail.x) / geometry.rowHeight;
         };
         const siblings = diagram.arrows.filter(
           (it) => it !== lost && it.from.row === lost.from.row && it.to.column === lost.to.column,

@@ -25,11 +25,16 @@ const HEAD: BarPlace = { offset: 13, clearance: 4.2 };
 export function barPlace(rows: number, rowHeight: number, width: number): BarPlace {
   const hasGaps = rows <= MAX_ROWS_WITH_GAPS;
   const lastGap = hasGaps ? 1 / Math.max(4, rows) : SHARE_WITHOUT_GAPS;
-  const isClear = lastGap * width >= HEAD.offset || lastGap * rowHeight >= HEAD.clearance;
+  const isClear = isClearOfHeads(lastGap * width, rowHeight, width);
   // The earlier gap has k = 2, so q must be odd. Four rows keep their last gap, which is wider.
   const [k, step] = isClear || rows <= 4 ? [1, lastGap] : [2, 1 / (rows <= 5 ? 5 : 7)];
   return {
     offset: k * step * width,
     clearance: hasGaps ? step * rowHeight : Number.POSITIVE_INFINITY,
   };
+}
+
+/** Whether a bar with this offset misses the arrowheads, in a round whose arrows span `width`. */
+export function isClearOfHeads(offset: number, rowHeight: number, width: number): boolean {
+  return offset >= HEAD.offset || (offset / width) * rowHeight >= HEAD.clearance;
 }

@@ -5,7 +5,8 @@ import type { Spot } from '../../../model/grid.js';
 import { measure } from '../../../model/label.js';
 import { passes } from '../crossing.js';
 import type { Metrics } from '../metrics.js';
-import { barPlace } from './loss-bar.js';
+import { type CellRound, earlyBars } from './cell-bars.js';
+import { type BarPlace, barPlace } from './loss-bar.js';
 import { decisionWidth, fullBarRadius, lastMarks, textOverhang } from './mark-widths.js';
 import { axisWithoutBoxes, type LossBar, type TimeAxis } from './time-axis.js';
 
@@ -30,24 +31,7 @@ export const CELL_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, row
     overhang: Math.max(0, ...decisions.map((mark) => decisionWidth(diagram, mark, metrics))),
     middleOf: (column) => rounds.middleOf(column),
     crashOffset: (at) => rounds.crashOffset(at),
-    lossBar(to) {
-      if (hasArrowhead(diagram, to)) {
-        return rounds.barBeforeArrowheads(to.column);
-      }
-      return { x: rounds.messageEnds(to.column).arrival, radius: fullBarRadius(metrics) };
-    },
-    turnOf(lost) {
-      const { from, to } = lost;
-      const { departure, arrival } = rounds.messageEnds(to.column);
-      const barShare =
-        (rounds.barBeforeArrowheads(to.column).x - departure) / (arrival - departure);
-      if (!hasArrowhead(diagram, to) || !wouldHideAnother(diagram, lost, 1 / barShare)) {
-        return undefined;
-      }
-      // The more rows it spans, the later it turns, so that its last part stays short.
-      const rows = Math.abs(to.row - from.row);
-      return barShare * Math.max(0.5, 1 - 1 / rows);
-    },
+    lossBar: (to) => rounds.lateBar(to),
   };
 });
 
@@ -56,9 +40,13 @@ export function roundInset({ dot }: Metrics): number {
   return 2 * dot;
 }
 
+const AT_ARRIVAL: BarPlace = { offset: 0, clearance: Number.POSITIVE_INFINITY };
+
 /** The columns of both axes: rounds, and gaps for the rounds that are left out. */
 class Rounds {
   readonly edges: number[];
+  /** For each round, the bars that stop short of an arrowhead. */
+  readonly #earlyBars = new Map<number, ReadonlyMap<number, BarPlace>>();
 
   constructor(
     readonly diagram: Diagram,
@@ -124,12 +112,39 @@ class Rounds {
     return Math.max(earliest, Math.min(preferred, ...limits));
   }
 
-  /** Returns a bar in a gap between the arrows. It covers at most 62% of the way to the nearest. */
+  /** Returns a bar in a gap between the arrows. */
   barBeforeArrowheads(column: number): LossBar {
-    const { diagram, metrics, rowHeight } = this;
+    return this.#barAt(column, this.#usualBarPlace(column));
+  }
+
+  /** Returns a bar at the end of its round, or before the arrowheads if there are any. */
+  lateBar({ row, column }: Spot): LossBar {
+    const bars = this.#earlyBars.get(column) ?? earlyBars(this.#cellRound(column));
+    this.#earlyBars.set(column, bars);
+    return this.#barAt(column, bars.get(row) ?? AT_ARRIVAL);
+  }
+
+  #cellRound(column: number): CellRound {
+    const { diagram, rowHeight } = this;
     const { departure, arrival } = this.messageEnds(column);
-    const { offset, clearance } = barPlace(diagram.rows.length, rowHeight, arrival - departure);
-    return { x: arrival - offset, radius: Math.min(fullBarRadius(metrics), 0.62 * clearance) };
+    const width = arrival - departure;
+    const arrows = diagram.arrows.filter(({ hidden, to }) => !hidden && to.column === column);
+
+    const crashes = diagram.rows.map((_, row): Spot => ({ row, column, side: 'start' }));
+    const delays = crashes.map((at) => (hasCrashAtStart(diagram, at) ? this.crashOffset(at) : 0));
+    const startOf = ({ from }: Arrow): number => width - itemAt(delays, from.row);
+    return { arrows, width, rowHeight, usual: this.#usualBarPlace(column), startOf };
+  }
+
+  #usualBarPlace(column: number): BarPlace {
+    const { departure, arrival } = this.messageEnds(column);
+    return barPlace(this.diagram.rows.length, this.rowHeight, arrival - departure);
+  }
+
+  /** A bar covers at most 62% of the way to the nearest arrow. */
+  #barAt(column: number, { offset, clearance }: BarPlace): LossBar {
+    const radius = Math.min(fullBarRadius(this.metrics), 0.62 * clearance);
+    return { x: this.messageEnds(column).arrival - offset, radius };
   }
 }
 
@@ -144,36 +159,4 @@ function roundWidthOf({ rows, arrows }: Diagram, metrics: Metrics, rowHeight: nu
   // Arrows that cross need room for their labels on both sides of the crossing.
   const forLabels = 7 * widestLabel;
   return Math.min(roundMax, Math.max(roundMin, forSlope, forLabels));
-}
-
-/** Whether a message arrives at a spot, so that a cell's lost messages must stop short of it. */
-function hasArrowhead({ arrows }: Diagram, { row, column }: Spot): boolean {
-  return arrows.some(
-    ({ hidden, fate, to }) =>
-      !hidden && fate === 'received' && to.row === row && to.column === column,
-  );
-}
-
-/**
- * Whether a straight line to an early bar would run along another message from the same sender.
- * The line is steeper than the message's own course by the factor `steepening`.
- */
-function wouldHideAnother(diagram: Diagram, { from, to }: Arrow, steepening: number): boolean {
-  const aimedRow = from.row + (to.row - from.row) * steepening;
-  const siblings = diagram.arrows.filter(
-    (arrow) =>
-      !arrow.hidden &&
-      arrow.from.row === from.row &&
-      arrow.to.column === to.column &&
-      arrow.to.row !== to.row,
-  );
-  // Two lines look like one if they diverge by less than about half a row in a whole round.
-  const nearby = siblings.filter((arrow) => Math.abs(arrow.to.row - aimedRow) < 0.45);
-
-  // A sibling that runs straight to an early bar is steeper too, and so it is out of the way.
-  const keepsCourse = (sibling: Arrow): boolean =>
-    sibling.fate !== 'lost' ||
-    !hasArrowhead(diagram, sibling.to) ||
-    wouldHideAnother(diagram, sibling, steepening);
-  return nearby.some(keepsCourse);
 }

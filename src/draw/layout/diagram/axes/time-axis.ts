@@ -1,7 +1,6 @@
 import type { Arrow, Diagram } from '../../../model/diagram.js';
 import type { Spot } from '../../../model/grid.js';
 import type { CentredBox, Point } from '../../figure.js';
-import { along } from '../../plane.js';
 import type { Metrics } from '../metrics.js';
 
 /**
@@ -42,8 +41,6 @@ export interface PlacedColumns {
   crashOffset(at: Spot): number;
   /** Returns the bar that stops the messages that are lost on their way to a spot. */
   lossBar(to: Spot): LossBar;
-  /** Returns the share of its course after which a lost message turns to its bar, if it must. */
-  turnOf?(lost: Arrow): number | undefined;
 }
 
 /** A short vertical stroke across the receiver's line. */
@@ -59,7 +56,6 @@ export interface PanelPositions {
   y(row: number): number;
   point(spot: Spot): Point;
   tip(arrow: Arrow): Point;
-  turn(arrow: Arrow): Point | undefined;
   boxesIn(row: number): readonly CentredBox[];
 }
 
@@ -71,15 +67,7 @@ export function axisWithoutBoxes(placeColumns: TimeAxis['placeColumns']): TimeAx
     hasBoxes: false,
     boxHeight: () => 0,
     minRowHeight: () => 0,
-    // A lost message may keep its course for the share `reach`, before it turns to its bar.
-    bends(positions, arrow) {
-      const { fate, from, to, reach } = arrow;
-      if (fate === 'lost' && reach) {
-        return [along(positions.point(from), positions.point(to), reach)];
-      }
-      const turn = positions.turn(arrow);
-      return turn ? [turn] : [];
-    },
+    bends: () => [],
     breakCosts: (_, inTransit) => inTransit,
     cutSegment: (arrow) => arrow,
     withRoomForLetters: (_, metrics) => metrics,

@@ -12,17 +12,17 @@ import { endsAtBar } from './messages.js';
 
 export function messageKey(geometry: Geometry, arrow: Arrow): string {
   const { from, to, fate, tampered, control, cut, reach, tells } = arrow;
-  // The places of a bar and of a cross, and the way between them, depend on the other arrows.
+  // The places of a bar and of a cross depend on the other arrows.
   const tailX = geometry.tail(arrow).x;
   const barX = endsAtBar(arrow) ? geometry.lossBar(to).x : undefined;
-  const turnX = geometry.turn(arrow)?.x;
-  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${tailX} ${barX} ${turnX}`;
+  const course = `${spotKey(from)} ${spotKey(to)} ${cut} ${reach} ${tailX} ${barX}`;
   return `${course} ${fate} ${tampered} ${control} ${tells} ${shownEmphasis(arrow)}`;
 }
 
 export function barKey(geometry: Geometry, arrow: Arrow): string {
-  const { x, radius } = geometry.lossBar(arrow.to);
-  return `${spotKey(arrow.to)} ${x} ${radius} ${shownEmphasis(arrow)}`;
+  const { x, y } = geometry.tip(arrow);
+  const { radius } = geometry.lossBar(arrow.to);
+  return `${x} ${y} ${radius} ${shownEmphasis(arrow)}`;
 }
 
 function spotKey({ row, side, column }: Spot): string {

@@ -67,7 +67,10 @@ export function lossBar(geometry: Geometry, arrow: Arrow): readonly Item[] {
 
 /** Picks one of the messages that end at each bar, preferably a changed one, for each column. */
 export function barsPerColumn(arrows: readonly Arrow[]): readonly Arrow[][] {
-  const bars = groupBy(arrows.filter(endsAtBar), ({ to }) => `${to.row} ${to.column}`);
+  // A message that stops on its own course has a bar to itself.
+  const barOf = ({ from, to, reach }: Arrow): string =>
+    `${to.row} ${to.column} ${reach ? from.row : ''}`;
+  const bars = groupBy(arrows.filter(endsAtBar), barOf);
   const picked = [...bars.values()].map(
     (stopped) => stopped.find((arrow) => shownEmphasis(arrow) === 'changed') ?? itemAt(stopped, 0),
   );
