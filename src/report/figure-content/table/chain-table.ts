@@ -104,7 +104,7 @@ function titleOf(
 
 /** Says which executions a table has. */
 export function namedTitle(steps: readonly ChainStep[]): string {
-  return stripTitle(steps.map(({ isNamed, name }) => (isNamed ? name : undefined)));
+  return stripTitle(steps.map(({ name }) => name));
 }
 
 /** Returns the opening sentences: that the chain is a sketch, and what its decisions assume. */
