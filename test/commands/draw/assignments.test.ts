@@ -185,7 +185,7 @@ test('a generated comment is dropped if it reveals a blank or has other names', 
 test('an execution has its textbook name, even if its neighbours have none', async () => {
   const file = fileOf('mixed.chain', 'n=3 f=1\n000\n~ 000 p0@1-p1\n~ 000 p0@1');
   expect(namesIn(await drawn(file))).toBe('α^0 α_2^0');
-  expect(await drawn(`${file} --format beamer`)).toContain('\\frametitle{3 executions from ');
+  expect(await drawn(`${file} --format beamer`)).toContain('\\frametitle{From ');
 });
 
 test.each(['--format svg', '--format svg --animate', '--blank-witnesses'])(
