@@ -68,6 +68,8 @@ export interface FigureKind<T = Drawable> {
   readonly hasOwnScale?: boolean;
   /** Whether the figure's own title is shown. Otherwise it only names the file or slide. */
   showsTitle?(drawn: T): boolean;
+  /** Whether the figure has no words of ours, so that its slides do not show its title either. */
+  isWordless?(drawn: T): boolean;
   /** Removes anything else that serves as a title. */
   withoutTitle?(drawn: T): T;
   withoutCaption?(drawn: T): T;
@@ -97,6 +99,7 @@ const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   options: KIND_OPTIONS.filter((it) => it !== '--blank'),
   hasOwnScale: true,
   shorter: 'use --outline or a larger --width',
+  isWordless: hasNoWords,
   withoutCaption: withTableCaption,
   text: tableText,
   mermaid: tableMermaid,
@@ -125,6 +128,7 @@ export const FIGURE_KINDS: {
     options: KIND_OPTIONS,
     hasOwnScale: true,
     shorter: 'draw a part of the chain with --strip',
+    isWordless: hasNoWords,
     withoutTitle: (table) => ({
       ...table,
       rows: table.rows.map((row) =>
@@ -198,4 +202,8 @@ export const FIGURE_KINDS: {
 
 export function kindOf(drawn: Drawable): FigureKind {
   return FIGURE_KINDS[drawn.kind];
+}
+
+function hasNoWords({ rows }: ChainTable | ProofTable): boolean {
+  return rows.every((row) => row.isWordless);
 }

@@ -151,16 +151,19 @@ function renderMermaid({ body, title, caption }: Frame): string {
 /** The default of Mermaid's `maxTextSize`, which a diagram cannot override. */
 const MERMAID_MAX_TEXT_SIZE = 50_000;
 
-/** Renders Beamer slides. They always have a title, even if the figure would show none. */
+/** Renders Beamer slides. They have a title even if the figure shows none, unless it has no words. */
 function renderSlides(
-  { body, title = body.title, caption }: Frame,
+  { body, title, caption }: Frame,
   style: RenderStyle,
   rendering: Rendering,
 ): string {
-  const bare = (room: Room) => kindOf(body).slides(body, room, style);
+  const kind = kindOf(body);
+  const frameTitle = title ?? (kind.isWordless?.(body) ? '' : body.title);
+
+  const bare = (room: Room) => kind.slides(body, room, style);
   const slides = caption ? (room: Room) => captionedSlides(bare, caption, room) : bare;
   const layOut = (room: Room) => slides(room).map((slide) => inked(slide, rendering));
-  return beamer(title, layOut, { ...rendering, width: slideWidth(rendering) });
+  return beamer(frameTitle, layOut, { ...rendering, width: slideWidth(rendering) });
 }
 
 /** Returns the width in points or as a TeX expression. A slide has no use for one in pixels. */

@@ -10,6 +10,7 @@ import { MARK_NAMES } from '../model/mark-names.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
 import { edgesOf, nodeName, type Ring } from '../model/ring.js';
+import { roundLabel } from '../model/round-label.js';
 
 /** A zero-width space, for places where Mermaid requires text. */
 const BLANK = '#8203;';
@@ -81,10 +82,10 @@ function cellLines(
   ];
 }
 
-function headerText(column: Column, word = 'round'): readonly string[] {
+function headerText(column: Column, word?: string): readonly string[] {
   if (column.kind === 'event') return [];
   return column.kind === 'round'
-    ? [`${escapeMermaid(word)} ${column.round}`]
+    ? [escapeMermaid(roundLabel(column.round, word))]
     : [`rounds ${column.from} to ${column.to} not shown`];
 }
 

@@ -73,7 +73,8 @@ function trackOf({ scenes, decisions }: ChainAnimation, width: number, top: numb
     2 * DISC.discRadius,
     ...values.map((it) => measure(it, DISC.labelFont) + DISC.discRadius),
   );
-  const label = decisions.some(Boolean) ? 'decision' : 'execution';
+  const word = decisions.some(Boolean) ? 'decision' : 'execution';
+  const label = scenes.every(({ row }) => row.isWordless) ? '' : word;
   const [indent, high] = [measure(label, DISC.labelFont) + GAP, 3.4 * DISC.discRadius];
   const pitch = wide + 10;
   const perRow = Math.min(decisions.length, Math.floor((width - indent) / pitch));

@@ -10,8 +10,6 @@ export interface Medium {
   readonly blankSize?: { readonly height: number; readonly relation: number };
   /** Whether the legend shows inputs as digits, because an empty circle would look like a blank. */
   readonly listsDigits: boolean;
-  /** Whether a table without words still says "round", which a worksheet has in its language. */
-  readonly keepsRoundWord: boolean;
 }
 
 export const FOR_READING: Medium = {
@@ -19,7 +17,6 @@ export const FOR_READING: Medium = {
   minRow: 0,
   blankWidth: 42,
   listsDigits: false,
-  keepsRoundWord: false,
 };
 
 /** Lines are 6 mm apart, and a witness gets a box of 16 by 7 mm. */
@@ -29,5 +26,4 @@ export const FOR_PEN: Medium = {
   blankWidth: 69,
   blankSize: { height: 30, relation: 17 },
   listsDigits: true,
-  keepsRoundWord: true,
 };

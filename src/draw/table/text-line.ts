@@ -114,13 +114,12 @@ function cellLines({ column, cells }: TableLine, grid: TextGrid): readonly strin
   return canvas.lines();
 }
 
-function roundLines(
-  { isWordless }: TableLine,
-  { shape, names, left }: TextGrid,
-): readonly string[] {
+function roundLines({ cells }: TableLine, { shape, names, left }: TextGrid): readonly string[] {
   if (shape === undefined || shape.lanes.length < 2 || names.length === 0) return [];
   const numbers = ' '.repeat(left) + roundNumbers(shape);
-  return [isWordless ? numbers : numbers.replace(/^ {6}/, 'round ')];
+  const label = `${cells[0]?.diagram.roundWord ?? 'round'} `;
+  const hasRoom = numbers.startsWith(' '.repeat(label.length));
+  return [hasRoom ? label + numbers.slice(label.length) : numbers];
 }
 
 /** A heading wraps within its columns, and its last line is in a bracket if there is room. */

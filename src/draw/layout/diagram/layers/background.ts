@@ -2,6 +2,7 @@ import { itemAt } from '../../../../support/collections/item-at.js';
 import type { Row } from '../../../model/diagram.js';
 import type { Column } from '../../../model/grid.js';
 import { measure } from '../../../model/label.js';
+import { roundLabel } from '../../../model/round-label.js';
 import type { Item } from '../../figure.js';
 import { box, line, text } from '../../items.js';
 import type { Geometry } from '../geometry.js';
@@ -64,7 +65,7 @@ export function headingAndBoundary(
 
 /** Returns `round 3`, or only the number if that is too wide. */
 function roundHeading({ diagram, metrics }: Geometry, round: number, width: number): string {
-  const full = `${diagram.roundWord ?? 'round'} ${round}`;
+  const full = roundLabel(round, diagram.roundWord);
   // The headings of the inputs and the decisions reach into the first and the last round.
   const margin = hasValueHeadings(diagram) ? 2 * metrics.labelFont : 4;
   return measure(full, metrics.labelFont) < width - margin ? full : `${round}`;
