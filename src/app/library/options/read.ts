@@ -52,8 +52,10 @@ export function parsedOptions<Name extends FunctionName>(
   name: Name,
   own: NamedValues,
 ): ParsedOptions<(typeof TABLES)[Name]> & QuestionOptions {
-  const options: Record<string, unknown> = {};
-  for (const [key, spec] of Object.entries<OptionSpec>(TABLES[name])) {
+  const specs = Object.entries<OptionSpec>(TABLES[name]);
+  const implied = specs.flatMap(([key, { implies }]) => (key in own && implies ? implies : []));
+  const options: Record<string, unknown> = Object.assign({}, ...implied);
+  for (const [key, spec] of specs) {
     const value = key in own ? parsedValue(name, { ...spec, key }, own) : spec.default;
     if (value !== undefined) options[spec.field ?? key] = value;
     const other = key in own && spec.conflicts?.find((it) => it in own);

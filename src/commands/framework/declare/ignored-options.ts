@@ -37,7 +37,10 @@ function isGiven(command: CommandUnknownOpts, option: Option): boolean {
   const name = option.attributeName();
   // An option shares its value with its negation, as --caption does with --no-caption.
   const isNegated = command.getOptionValue(name) === false;
-  return command.getOptionValueSource(name) === 'cli' && option.negate === isNegated;
+  const source = command.getOptionValueSource(name);
+  // A shorthand such as --no-text gives the negations that it stands for.
+  const isAskedFor = source === 'cli' || (source === 'implied' && isNegated);
+  return isAskedFor && option.negate === isNegated;
 }
 
 /** The format of an answer's diagram or page, if it is written as one. */

@@ -13,6 +13,8 @@ export interface OptionSpec extends OptionTraits {
   readonly defaultDescription?: string;
   /** The fields of the options that it cannot be combined with. */
   readonly conflicts?: readonly string[];
+  /** The values that it gives to other fields, unless their own options are given. */
+  readonly implies?: Readonly<Record<string, unknown>>;
   /** Where its parsed value goes, if that is not its name in its table. */
   readonly field?: string;
 }

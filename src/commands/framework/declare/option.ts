@@ -21,10 +21,11 @@ export function optionFrom<Flags extends string, Value = undefined, Default = un
     readonly default?: Default;
   },
 ): Option<Flags, undefined, Default, Value> {
-  const { flags, description, parse, choices, conflicts = [], field } = spec;
+  const { flags, description, parse, choices, conflicts = [], implies, field } = spec;
   const declared = option(flags, description, spec).conflicts([...conflicts]);
   if (choices) declared.choices(choices);
   if (parse) declared.argParser((text) => parse(text));
+  if (implies) declared.implies(implies);
   if (field) declared.attributeName = () => field;
   return declared.default(spec.default, spec.defaultDescription) as Option<
     Flags,

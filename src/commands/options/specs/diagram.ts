@@ -1,6 +1,11 @@
 import { type PictureWidth, parseWidth } from '../../../draw/output/width.js';
 import { IMAGES, LAID_OUT, LATEX } from '../../framework/declare/diagram-formats.js';
-import { InvalidValue, type OptionTable, oneOf } from '../../framework/declare/option-spec.js';
+import {
+  InvalidValue,
+  type OptionSpec,
+  type OptionTable,
+  oneOf,
+} from '../../framework/declare/option-spec.js';
 import { itemsOf } from '../list.js';
 import { numberBetween, positiveNumber, processNumber } from '../number.js';
 
@@ -81,6 +86,14 @@ export const DIAGRAM_OPTIONS = {
     parse: namesOf,
   },
 } as const satisfies OptionTable;
+
+/** For a command that has all three options that this one stands for. */
+export const NO_TEXT = {
+  flags: '--no-text',
+  description: 'omit the English text; short for --no-caption --no-legend --no-decisions',
+  group: 'diagram',
+  implies: { caption: false, legend: false, decisions: false },
+} as const satisfies OptionSpec;
 
 /** What to show of an execution with rounds. */
 export const STYLE_OPTIONS = {
