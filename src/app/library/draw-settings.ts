@@ -31,6 +31,8 @@ export interface DrawSettings extends Omit<ModelSettings, 'values'> {
   readonly solution?: boolean | undefined;
   readonly title?: string | undefined;
   readonly caption?: string | false | undefined;
+  /** `false` is short for `caption: false, legend: false, decisions: false`. */
+  readonly text?: boolean | undefined;
   readonly legend?: boolean | undefined;
   readonly labels?: boolean | undefined;
   readonly marks?: boolean | undefined;
