@@ -2,6 +2,7 @@ import type { Figure, Point, SimpleItem, TextItem } from '../layout/figure.js';
 import { box } from '../layout/items.js';
 import { lookName, lookOf } from '../layout/looks.js';
 import { arrowHead, decimal, flattened, moved } from '../layout/plane.js';
+import { PLAIN_FONT } from './tex-isolation.js';
 import { colourDefinitions, type TikzOptions, texText, UNIT } from './tikz.js';
 
 /*
@@ -37,7 +38,7 @@ export function pgf(
   const items = flattened(theme === 'dark' ? [paper, ...figure.items] : figure.items);
   const writer = new Writer(figure, scale * UNIT);
   const body = [
-    '\\fontsize{10}{12}\\selectfont\\rlap{\\begin{pgfpicture}',
+    `${PLAIN_FONT}\\fontsize{10}{12}\\selectfont\\rlap{\\begin{pgfpicture}`,
     ...items.flatMap((it) => (it.kind === 'text' ? [] : writer.shape(it))),
     '\\end{pgfpicture}}',
     ...items.flatMap((it) => (it.kind === 'text' ? writer.text(it) : [])),

@@ -4,6 +4,7 @@ import { COLOURS, type ColourName, type ItemLook, lookName, lookOf } from '../la
 import { arrowHead, decimal } from '../layout/plane.js';
 import { colour, type PictureTheme, paletteFor } from './svg-style.js';
 import { tex } from './tex.js';
+import { NO_AUTOMATIC_STYLES, PLAIN_FONT, PLAIN_OPTIONS } from './tex-isolation.js';
 
 export interface TikzOptions {
   /** Whether to write a complete, cropped document instead of a `tikzpicture` (default false). */
@@ -69,11 +70,14 @@ function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): r
   if (theme === 'dark') body.unshift(`\\fill[sameviewpaper] ${frame}`);
   const options = writer.options();
   const drawn = [
+    `\\begingroup${NO_AUTOMATIC_STYLES}%`,
     `\\begin{tikzpicture}[${options}]`,
+    PLAIN_FONT,
     ...colourDefinitions(`sameviewpaper ${options}`, paletteFor(figure, theme ?? 'light')),
     `\\useasboundingbox ${frame}`,
     ...body,
     '\\end{tikzpicture}%',
+    '\\endgroup%',
   ];
   return within === undefined ? drawn : fitted(drawn, figure.width * UNIT * scale, within);
 }
@@ -146,7 +150,8 @@ class Writer {
     // Two decimals would make a wide picture a few points wider.
     const size = Number((UNIT * this.scale).toFixed(4));
     return [
-      `x=${size}pt,y=-${size}pt,inner sep=0pt,outer sep=0pt,font=\\fontsize{10}{12}\\selectfont`,
+      `x=${size}pt,y=-${size}pt,font=\\fontsize{10}{12}\\selectfont`,
+      ...PLAIN_OPTIONS,
       ...[...this.#styles].map(([name, look]) => `${name}/.style={${look}}`),
     ].join(',\n  ');
   }
