@@ -1,12 +1,16 @@
 import type { Figure, SimpleItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, lookName, lookOf } from '../layout/looks.js';
 import { decimal } from '../layout/plane.js';
+import { OVER_CLASSES } from './svg-isolation.js';
 
 /** A colour theme; `auto` follows the reader's system theme, and `mono` has only greys. */
 export type PictureTheme = 'light' | 'dark' | 'auto' | 'mono';
 
 /** Where colours come from: a theme, or a page that defines the CSS `properties`. */
 export type Palette = PictureTheme | 'page';
+
+/** Marks the elements that follow the system theme, which other figures on a page must not. */
+const AUTO_CLASS = 'sv-auto';
 
 /** Returns the palette for a figure. One for a copier needs pure black, which `light` lacks. */
 export function paletteFor<Chosen extends Palette>(
@@ -23,7 +27,7 @@ export function paletteFor<Chosen extends Palette>(
 export function styleAttributes(item: SimpleItem, stroke: number, palette: Palette): string {
   const { pen, fill, width = 1, dash, isBold } = lookOf(item);
   return Object.entries({
-    class: lookName(item),
+    class: palette === 'auto' ? `${lookName(item)} ${AUTO_CLASS}` : lookName(item),
     fill: fill ? colour(fill, palette) : 'none',
     stroke: pen && colour(pen, palette),
     'stroke-width': pen && decimal(width * stroke),
@@ -38,8 +42,10 @@ export function styleAttributes(item: SimpleItem, stroke: number, palette: Palet
 /** The style rules that a theme needs. With `auto`, they replace each light colour in the dark. */
 export function themeRules(theme: PictureTheme): readonly string[] {
   if (theme !== 'auto') return [];
-  const rules = Object.values(COLOURS).map(
-    ([light, dark]) => `.sv[fill="${light}"]{fill:${dark}}.sv[stroke="${light}"]{stroke:${dark}}`,
+  const rules = Object.values(COLOURS).map(([light, dark]) =>
+    ['fill', 'stroke']
+      .map((paint) => `.${AUTO_CLASS}[${paint}="${light}"]${OVER_CLASSES}{${paint}:${dark}}`)
+      .join(''),
   );
   return ['@media (prefers-color-scheme:dark){', ...rules, '}'];
 }

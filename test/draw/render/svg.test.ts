@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { text } from '../../../src/draw/layout/items.js';
 import { arialWidth } from '../../../src/draw/render/arial.js';
 import { elements } from '../../../src/draw/render/svg.js';
+import { ISOLATION_RULES } from '../../../src/draw/render/svg-isolation.js';
 import { withColoursOfPage } from '../../../src/draw/render/svg-style.js';
 import { SVG_FILES } from './svg-files.js';
 
@@ -29,7 +30,9 @@ test.each(Object.entries(SVG_FILES))('the SVG file for %s is portable', async (k
   const all = descendants(root);
   expect(all.flatMap((it) => faultOf(it) ?? [])).toEqual([]);
   expect(root.attributes['font-family']).toMatch(/^Arial,/);
-  expect(all.some(({ name }) => name === 'style')).toBe(['pair', 'animation'].includes(kind));
+  const sheet = all.find(({ name }) => name === 'style')?.text ?? '';
+  const ownRules = sheet.replace(ISOLATION_RULES.join('\n'), '');
+  expect(ownRules !== '').toBe(['pair', 'animation'].includes(kind));
 });
 
 const AT = { x: 100, y: 0 };
