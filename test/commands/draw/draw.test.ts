@@ -58,7 +58,7 @@ describe('draw shows', () => {
         ?.length,
     ).toBe(3);
     // α^1 and α^2 each end one stage and start the next.
-    expect((await drawn('-n', '3', '-f', '1')).match(/─●/g)?.length).toBe(18);
+    expect((await drawn('-n', '3', '-f', '1')).match(/─●|[ *]X {2}│/g)?.length).toBe(18);
   });
 
   test('an outline of the lemmas if the chain is too long to list', async () => {
@@ -93,7 +93,7 @@ describe('formats and options', () => {
     expect(parseXml(svg!).root?.name).toBe('svg');
     expect(tex).toContain('\\begin{tikzpicture}');
     expect(mmd).toMatch(/^sequenceDiagram\n/);
-    expect(txt).toMatch(/p0 0 {2}──●/);
+    expect(txt).toMatch(/p0 0 {2}──X/);
     expect(readdirSync(folder).length).toBe(4);
   });
 
