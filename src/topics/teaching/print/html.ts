@@ -80,12 +80,13 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
 /** Formats an exercise, or a section of a long one. It ends with `room` blank lines to write on. */
 function sectionText(section: PrintedSection, style: SheetStyle): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
+  const look = { theme: themeOf(style), isOnOwnPage: true };
   return [
     '<section>',
     heading &&
       `<div class="row"><h2>${label(heading)}</h2><p>${margin.map(isolated).join(' · ')}</p></div>`,
     paragraph(task),
-    ...(figure ? [svg(figure.figure, { scale: figure.scale, theme: themeOf(style) })] : []),
+    ...(figure ? [svg(figure.figure, { ...look, scale: figure.scale })] : []),
     ...(table.length === 0 ? [] : [tableText(table)]),
     ...lines.map((line) => `<p class="line"><span>${inline(line)}</span></p>`),
     words.length > 0 ? `<p>${words.map(inline).join('<br>')}</p>` : '',
