@@ -18,6 +18,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Draw the proof for two crashes on one page', 'draw -n 4 -f 2 -o argument.svg'],
+  ['Draw the induction step for a slide', 'draw -n 4 -f 2 --detour -o slide.svg'],
   ['Draw the whole recursion', 'draw -n 4 -f 2 --levels -o levels.svg'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],

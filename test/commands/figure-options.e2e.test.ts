@@ -19,7 +19,8 @@ const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
   levels: 'draw -n 3 -f 1 --levels',
 };
 const PAIR = 'draw -n 4 -f 2 --strip 0..1';
-const TABLES = [PAIR, COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
+const DETOUR = 'draw -n 4 -f 2 --detour';
+const TABLES = [PAIR, DETOUR, COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',
   '--caption': 'Mine',
@@ -35,7 +36,7 @@ const ARGUMENTS: Record<string, string> = {
 };
 const FLAGS = new Set([...Object.keys(ARGUMENTS), ...KIND_OPTIONS]);
 
-describe.each([...Object.values(COMMANDS), PAIR])('%s', (command) => {
+describe.each([...Object.values(COMMANDS), PAIR, DETOUR])('%s', (command) => {
   test('each option changes the figure, causes a note, or is rejected', async () => {
     const plain = await sameview(`${command} --format svg`);
     expect(plain.stdout).toContain('<svg');
@@ -83,6 +84,7 @@ test.each([
   '-n 3 -f 1 --problem broadcast',
   '-n 4 -f 2',
   '-n 4 -f 2 --levels',
+  '-n 4 -f 2 --detour',
   '-n 4 -f 2 --link 5',
   '-n 4 -f 2 --strip 16..22 --blank-executions 17',
   '-n 4 -f 2 --strategy short --at 9',

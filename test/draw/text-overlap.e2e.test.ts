@@ -31,6 +31,10 @@ const FIGURES: readonly (readonly [command: string, names: string])[] = [
       ...(f > 1 ? [`draw ${model}`] : []),
     ].map((command) => [command, NAMES] as const);
   }),
+  ['draw -n 4 -f 2 --detour', NAMES],
+  ['draw -n 4 -f 2 --detour --width 345pt', NAMES],
+  ['draw -n 5 -f 3 --detour --width 345pt', NAMES],
+  ['draw -n 5 -f 2 --detour --blank-executions B --blank-witnesses --solution', NAMES],
   ['draw - --levels', NAMES],
   ['draw examples/slides/two-crashes.chain --levels', NAMES],
   ['draw examples/slides/two-crashes.chain --levels --width 345pt', NAMES],

@@ -14,6 +14,8 @@ export interface DrawSettings extends Omit<ModelSettings, 'values'> {
   readonly levels?: boolean | undefined;
   /** Draws the outline of the chain's lemmas, with their numbers of links. */
   readonly outline?: boolean | undefined;
+  /** Draws the induction step of a chain from `generate` that has at least two rounds. */
+  readonly detour?: boolean | undefined;
   /** Draws only the first and last executions. */
   readonly ends?: boolean | undefined;
   /** Makes an SVG that shows the chain link by link. */

@@ -18,7 +18,7 @@ export async function* chooseFigure(
   if (subject.kind === 'faulty') {
     return { kind: 'false-step', subject };
   }
-  if (subject.kind === 'computed' && figure === 'levels') {
+  if (subject.kind === 'computed' && (figure === 'levels' || figure === 'detour')) {
     return { kind: figure, subject };
   }
   if (subject.kind === 'computed' && figure === 'outline') {

@@ -20,7 +20,7 @@ export type ChosenFigure = (
   | ChosenSummary
   | ChosenOutline
   | { readonly kind: 'ends' | 'animation'; readonly subject: ExcerptSubject }
-  | { readonly kind: 'levels'; readonly subject: ComputedSubject }
+  | { readonly kind: 'levels' | 'detour'; readonly subject: ComputedSubject }
   | { readonly kind: 'false-step'; readonly subject: FaultySubject }
 ) & {
   /** Explains a choice that the user did not ask for, and says how to see more. */

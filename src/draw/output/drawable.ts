@@ -131,6 +131,7 @@ export const FIGURE_KINDS: {
     isWordless: hasNoWords,
     withoutTitle: (table) => ({
       ...table,
+      claim: undefined,
       rows: table.rows.map((row) =>
         row.cells.length === 1 ? { ...row, cells: [{ ...row.cells[0]!, name: undefined }] } : row,
       ),

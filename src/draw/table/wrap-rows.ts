@@ -94,7 +94,15 @@ function lookingAhead(cell: TableCell): TableCell {
     : cell;
 }
 
-function withoutStep({ name, diagram, ahead, solution, notation, summary }: TableCell): TableCell {
+/** Returns a cell without the link that leads to it, for the start of a line. */
+export function withoutStep({
+  name,
+  diagram,
+  ahead,
+  solution,
+  notation,
+  summary,
+}: TableCell): TableCell {
   return {
     name,
     diagram: withoutChanges(diagram),

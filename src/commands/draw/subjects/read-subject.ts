@@ -26,6 +26,11 @@ export async function readSubject(
   context: Context,
   request: DrawRequest,
 ): Promise<DrawSubject | ByzantineInput> {
+  if (request.figure === 'detour') {
+    const { readDetour } = await import('./detour-chain.js');
+    return readDetour(context, request);
+  }
+
   const { operands } = request;
   const [operand] = operands;
   const isFile = operand !== undefined && (await exists(context.files, operand));

@@ -24,19 +24,25 @@ export const MAX_QUESTION_EXECUTIONS = 16;
 
 type ChainRows = Pick<ChainTable, 'rows' | 'rowsWithin'>;
 
+interface RowChoice {
+  /** Whether all executions stay in one row, which the figure's own layout arranges. */
+  readonly isOneRow?: boolean | undefined;
+}
+
 /**
  * Builds a chain that students complete with a pen, or its key. It has no marks and no decisions,
  * so that it looks the same whether or not its links hold.
  */
-export function* questionTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
+export function* questionTable(excerpt: Excerpt, options: TableOptions, { isOneRow }: RowChoice = {}): Work<ChainTable> {
   const asked = { ...options, solution: false, marks: false, isQuestion: true };
   const steps = yield* chainSteps(excerpt, chainDecisions(excerpt, { decisions: false }), asked);
   const boxes = yield* witnessBoxes(excerpt, options);
 
   const isForDrawing = hasBlankExecutions(options) && steps.length <= MAX_QUESTION_EXECUTIONS;
-  const { rows, rowsWithin } = isForDrawing
-    ? rowsForDrawing(excerpt, steps, asked)
-    : yield* chainRows(excerpt, steps, asked);
+  const { rows, rowsWithin } =
+    isForDrawing || isOneRow
+      ? rowsForDrawing(excerpt, steps, asked, { isOneRow })
+      : yield* chainRows(excerpt, steps, asked);
   const completed = (plain: readonly TableRow[], isKey = options.solution): readonly TableRow[] =>
     boxes.addTo(plain.map((row) => questionRow(row, isKey)));
 
@@ -67,6 +73,7 @@ function rowsForDrawing(
   excerpt: Excerpt,
   steps: readonly ChainStep[],
   options: TableOptions,
+  { isOneRow }: RowChoice,
 ): ChainRows {
   const { model } = excerpt;
   const columns = columnsOf(excerpt);
@@ -76,7 +83,7 @@ function rowsForDrawing(
   };
 
   // The lines of a list do not overlap, but the rows of a table do.
-  if (isMereList(excerpt)) {
+  if (isOneRow || isMereList(excerpt)) {
     return { rows: [rowOf(steps)] };
   }
 

@@ -1,0 +1,161 @@
+import { itemAt } from '../../support/collections/item-at.js';
+import { padded, space, stack } from '../layout/arrange.js';
+import type { Block, Room } from '../layout/figure.js';
+import type { SheetOptions } from '../layout/lay-out-picture.js';
+import { type DetourView, detourBlock } from './detour-block.js';
+import { linksWidth } from './detour-links.js';
+import { FOR_PEN, FOR_READING } from './medium.js';
+import { PRINT, SCREEN } from './page-sizes.js';
+import { keyClosing, keyOpening, questionOpening } from './question-prose.js';
+import {
+  type ChainTable,
+  type DetourCaptions,
+  footnoteOf,
+  type TableCell,
+  type TableRow,
+} from './table.js';
+import { type TableGrid, tableGrid, USUAL } from './table-grid.js';
+import { legendBlocks } from './table-legend.js';
+import { paragraph } from './table-prose.js';
+
+/* Chooses the sizes of a detour for a screen, a page or a slide, and puts its words around it. */
+
+/** A chain in one row, which is laid out as a way out and a way back. */
+export interface DetourTable extends ChainTable {
+  readonly detour: DetourCaptions;
+}
+
+export function isDetour(table: ChainTable): table is DetourTable {
+  return table.detour !== undefined;
+}
+
+interface DetourSize {
+  /** The factor by which everything is larger than with 7-point text. */
+  readonly zoom: number;
+  /** The distance between two processes before zooming. */
+  readonly row: number;
+  readonly proseFont: number;
+}
+
+const ON_SCREEN: DetourSize = { zoom: 1.6, row: 19, proseFont: 16 };
+const IN_PRINT: DetourSize = { zoom: 1.14, row: 17, proseFont: 11.4 };
+
+/** A question has 10-point text, and its lines are far enough apart to draw between them. */
+const QUESTION_IN_PRINT: DetourSize = { zoom: 1.14, row: FOR_PEN.minRow, proseFont: 13.34 };
+
+/** All text on a slide has at least 8 points. The first size that fits is taken. */
+const ON_SLIDE: readonly DetourSize[] = [20, 18, 16, 15, 14, 13, 12, 11].map((row) => ({
+  zoom: 1.15,
+  row,
+  proseFont: 10.9,
+}));
+
+/** A round is at most this much wider than the distance between the first and the last process. */
+const MAX_ROUND_SHAPE = 1.45;
+
+/** The width of a frame apart from its rounds, with the process names, before zooming. */
+const FRAME_EXTRA = 32;
+
+/** The font size of the claim, relative to that of the sentences. */
+const CLAIM_SIZE = 1.25;
+
+/** Lays out a detour, a question about it, or that question's key. */
+export function detourPage(
+  table: DetourTable,
+  { width, legend }: SheetOptions,
+): { readonly block: Block; readonly zoom: number } {
+  const isQuestion = table.question !== undefined || table.penCells !== undefined;
+  const printSize = isQuestion ? QUESTION_IN_PRINT : IN_PRINT;
+  const size = width === undefined ? ON_SCREEN : printSize;
+  const { margin } = width === undefined ? SCREEN : PRINT;
+  const grid = detourGrid(table, (width ?? SCREEN.width) - 2 * margin, size);
+
+  const body = centred(detourBlock(viewOf(table), grid), grid.width);
+  const blocks = table.question
+    ? [
+        ...keyOpening(table, grid),
+        ...questionOpening(table, [], grid, legend),
+        body,
+        ...keyClosing(table, grid),
+      ]
+    : [
+        ...paragraph(table.claim, { ...grid, proseFont: CLAIM_SIZE * grid.proseFont }, 'heading'),
+        ...paragraph(table.task ?? table.otherAnswers, grid),
+        body,
+        ...paragraph(table.caption, grid),
+        ...footerBlocks(table, grid, legend),
+      ];
+  return { block: padded(stack(blocks, 4 * size.zoom, 'left'), margin), zoom: size.zoom };
+}
+
+/**
+ * Lays out a detour as the overlays of one slide. The first has only the two ends, and each of the
+ * others adds a link. A question is shown whole, because its blanks have no order.
+ */
+export function detourOverlays(table: DetourTable, room: Room, legend: boolean): readonly Block[] {
+  const view = viewOf(table);
+  const overlay = (size: DetourSize, shownLinks: number, hasFooter: boolean): Block => {
+    const grid = detourGrid(table, room.width, size);
+    const body = centred(detourBlock({ ...view, shownLinks }, grid), room.width);
+    const footer = hasFooter ? footerBlocks(table, grid, legend) : [];
+    return stack([body, ...paragraph(table.caption, grid), ...footer], 2, 'left');
+  };
+
+  // The legend and the notes give way before the text shrinks.
+  const choices = [true, false].flatMap((hasFooter) =>
+    ON_SLIDE.map((size) => ({ size, hasFooter })),
+  );
+  const fitting = choices.find(
+    ({ size, hasFooter }) => overlay(size, view.shownLinks, hasFooter).height <= room.height,
+  );
+  const { size, hasFooter } = fitting ?? itemAt(choices, -1);
+
+  const stages = table.question ? [view.shownLinks] : view.cells.keys();
+  return [...stages].map((shownLinks) => overlay(size, shownLinks, hasFooter));
+}
+
+function viewOf({ rows, detour }: DetourTable): DetourView {
+  const { cells, isWordless = false } = itemAt(rows, 0);
+  return { cells, captions: detour, isWordless, shownLinks: cells.length - 1 };
+}
+
+/** Returns the sizes at which half of the cells fill a width, unless they would get too flat. */
+function detourGrid(table: DetourTable, width: number, size: DetourSize): TableGrid {
+  const { zoom, row, proseFont } = size;
+  const { cells } = itemAt(table.rows, 0);
+  const columns = cells.length / 2;
+  const gap = linksWidth(cells.map(({ relation }) => relation));
+
+  const widest = columns * (maxFrameWidth(itemAt(cells, 0), row) + gap) - gap;
+  const fill = { cells: columns, width: Math.min(width, widest * zoom) };
+  const spacing = { ...USUAL, row, extraRow: 0, leading: 1.2 };
+  const listsDigits = table.question !== undefined;
+  const medium = table.penCells === undefined ? { ...FOR_READING, listsDigits } : FOR_PEN;
+  return tableGrid(table.rows, { width, zoom, spacing, proseFont, medium, fill, gap });
+}
+
+function maxFrameWidth({ diagram }: TableCell, row: number): number {
+  return FRAME_EXTRA + diagram.columns.length * MAX_ROUND_SHAPE * (diagram.rows.length - 1) * row;
+}
+
+function footerBlocks(
+  table: DetourTable,
+  grid: TableGrid,
+  legend: SheetOptions['legend'],
+): readonly Block[] {
+  const blocks = [
+    ...legendBlocks(table.rows.map(withoutBands), grid, legend),
+    ...paragraph(footnoteOf(table), grid, 'note'),
+  ];
+  return blocks.length > 0 ? [stack(blocks, 0, 'left')] : [];
+}
+
+/** A band could not follow the link between the rows, so a detour only names its witnesses. */
+function withoutBands(row: TableRow): TableRow {
+  const cells = row.cells.map((cell) => ({ ...cell, band: undefined, same: [], differ: [] }));
+  return { ...row, cells };
+}
+
+function centred(block: Block, width: number): Block {
+  return stack([space(width), block], 0, 'centre');
+}
