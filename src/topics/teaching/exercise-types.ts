@@ -1,6 +1,7 @@
 import type { MakeExercise } from './exercise.js';
 import { bivalent } from './exercises/bivalent.js';
 import { brokenRule } from './exercises/broken-rule.js';
+import { detourExercise } from './exercises/detour.js';
 import { fillInWitness } from './exercises/fill-in-witness.js';
 import { lastLinks } from './exercises/last-links.js';
 import { missingExecution } from './exercises/missing-execution.js';
@@ -38,6 +39,7 @@ export const EXERCISES = {
   chosen: { subject: 'paxos', make: mayBeChosen },
   rule: { subject: 'paxos', make: brokenRule },
   bivalent: { subject: 'valence', make: bivalent },
+  detour: { subject: 'chain', make: detourExercise },
 } as const satisfies Record<string, { subject: keyof SheetTexts['subjects']; make: MakeExercise }>;
 
 export type ExerciseName = keyof typeof EXERCISES;

@@ -1,4 +1,5 @@
 import type { Model } from '../../../src/kernel/model/model.js';
+import { whyNoDetour } from '../../../src/similarity/generate/detour.js';
 import type { Difficulty } from '../../../src/topics/teaching/exercise.js';
 import {
   DEFAULT_EXERCISES,
@@ -20,7 +21,10 @@ interface SheetOptions {
   readonly texts?: SheetTexts | undefined;
 }
 
-/** A worksheet whose exercises all have one size. It omits those that the chain cannot supply. */
+/**
+ * A worksheet whose exercises all have one size, unless that is too small for a detour. It omits
+ * those that the chain cannot supply.
+ */
 export function worksheet(model: Model, seed: number, options: SheetOptions = {}): Worksheet {
   const { names = DEFAULT_EXERCISES, texts, ...shared } = options;
   const tasks = names.map(
@@ -30,7 +34,7 @@ export function worksheet(model: Model, seed: number, options: SheetOptions = {}
       points: 1,
       text: undefined,
       type,
-      model,
+      model: type === 'detour' && whyNoDetour(model) ? { n: 4, f: 2, rounds: 2 } : model,
     }),
   );
   const language = texts?.language as TaskList['language'];

@@ -136,7 +136,7 @@ function sectionsOf(
   firstHeight: number,
   height: number,
 ): readonly Section[] {
-  const diagrams = whole.picture ? cellsIn(whole.picture).length : 1;
+  const diagrams = whole.picture ? partCount(whole.picture) : 1;
   for (let count = 1; ; count++) {
     const sections = Array.from({ length: count }, (_, i): Section => {
       const block = sectionContent(whole, i, count);
@@ -149,6 +149,11 @@ function sectionsOf(
     );
     if (fits || count > diagrams) return sections;
   }
+}
+
+/** Counts the parts into which a picture can be split. A detour's rows belong together. */
+function partCount(picture: SheetPicture): number {
+  return picture.kind === 'chain-table' && picture.detour ? 1 : cellsIn(picture).length;
 }
 
 /** The first section has the task and the last has the form. They share the diagrams. */
@@ -171,8 +176,9 @@ function diagramShare(
   index: number,
   count: number,
 ): SheetPicture | undefined {
-  const { length } = cellsIn(picture);
+  const length = partCount(picture);
   if (index >= length) return undefined;
+  if (length === 1) return picture;
   const start = (i: number) => Math.round((i * length) / Math.min(count, length));
   const [from, to] = [start(index), start(index + 1)];
   // Nobody should have to draw an execution twice.

@@ -1,6 +1,7 @@
 import { type Model, modelFault } from '../../../kernel/model/model.js';
 import { explainModelFault } from '../../../model/notation/explain-execution.js';
 import { length } from '../../../similarity/chain/derivation.js';
+import { whyNoDetour } from '../../../similarity/generate/detour.js';
 import { notBuilt, STRATEGIES, type Strategy } from '../../../similarity/generate/strategy.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import {
@@ -69,7 +70,7 @@ export function entryTask(
   shared: SheetSettings,
 ): SheetTask | Diagnostic {
   const { exercise: type, points = 1, text } = entry;
-  const model = entryModel(entry.model ?? {}, shared);
+  const model = entryModel(ownSizeOf(entry), shared);
   const fault = sizeFault(entry, model, shared.strategy ?? 'textbook');
   if (fault) {
     return entry.model ? { ...fault, message: `exercise ${index + 1}: ${fault.message}` } : fault;
@@ -82,6 +83,11 @@ export function entryTask(
   const requirements = { model, claim: 'bound', witnesses: true } as const;
   const part = { name, points, isPartial: shared.partial, requirements };
   return { kind: 'part', name, points, text, part, definedAt: undefined };
+}
+
+/** A detour needs two crashes and two rounds, so it never takes those from the worksheet. */
+function ownSizeOf({ exercise, model: own = {} }: ExerciseEntry): OwnSize {
+  return exercise === 'detour' ? { ...own, f: own.f ?? own.rounds ?? 2 } : own;
 }
 
 /** With an f of its own, an exercise has f rounds and at least f+2 processes by default. */
@@ -97,6 +103,11 @@ function sizeFault(entry: ExerciseEntry, model: Model, strategy: Strategy): Diag
   if (own && type !== 'proof' && SUBJECTS_WITHOUT_SIZE.includes(EXERCISES[type].subject)) {
     const message = `the "${type}" exercise does not depend on n, f or the rounds`;
     return diagnosticOf('usage', undefined, message, 'remove its size');
+  }
+
+  const whyNot = type === 'detour' ? whyNoDetour(model) : undefined;
+  if (whyNot) {
+    return diagnosticOf('usage', undefined, whyNot, 'remove its size, or use n=4 and f=2');
   }
 
   const invalidModel = modelFault(model);
