@@ -28,14 +28,18 @@ export const PGF_MACROS = String.raw`% needs \usepackage{tikz}
 
 type Shape = Exclude<SimpleItem, TextItem>;
 
+interface PgfOptions extends Pick<TikzOptions, 'scale' | 'theme'> {
+  /** Whether the figure goes on top of another one, and so has no background in any theme. */
+  readonly isTransparent?: boolean;
+}
+
 /** Renders a figure as the contents of a box, with the text on top of the shapes. */
-export function pgf(
-  figure: Figure,
-  { scale = 1, theme }: Pick<TikzOptions, 'scale' | 'theme'>,
-): string {
+export function pgf(figure: Figure, { scale = 1, theme, isTransparent }: PgfOptions): string {
   const { width, height } = figure;
   const paper = box({ x: width / 2, y: height / 2 }, width, height, 0, 'paper');
-  const items = flattened(theme === 'dark' ? [paper, ...figure.items] : figure.items);
+  const items = flattened(
+    theme === 'dark' && !isTransparent ? [paper, ...figure.items] : figure.items,
+  );
   const writer = new Writer(figure, scale * UNIT);
   const body = [
     `${PLAIN_FONT}\\fontsize{10}{12}\\selectfont\\rlap{\\begin{pgfpicture}`,

@@ -3,7 +3,8 @@ import { stack } from '../layout/arrange.js';
 import type { ItemCache } from '../layout/diagram/layers/lay-out-panel.js';
 import type { Block, Item, Point } from '../layout/figure.js';
 import { group, text } from '../layout/items.js';
-import { withoutChanges } from '../layout/slides.js';
+import { ROUND_SYMBOL, roundLabel } from '../model/round-label.js';
+import { withoutChanges } from '../model/without-changes.js';
 import { frameRole } from './answer-fields.js';
 import { directionBlock, sidewaysLink, turnBlock } from './detour-links.js';
 import { proseWidth } from './prose-width.js';
@@ -24,7 +25,6 @@ import { framedDiagram, geometryOf, processNames } from './table-line.js';
 export interface DetourView {
   readonly cells: readonly TableCell[];
   readonly captions: DetourCaptions;
-  readonly isWordless: boolean;
   /** The number of links that are drawn so far. The ends are always drawn, and nothing moves. */
   readonly shownLinks: number;
 }
@@ -108,12 +108,8 @@ function lettersBlock(positions: readonly number[], view: DetourView, grid: Tabl
   return { width: 0, height, items: [...letters, ...roundLabels(view, { x: grid.left, y }, grid)] };
 }
 
-/** Labels each round of a frame that starts at a point, in as many words as the round has room for. */
-function roundLabels(
-  { cells, isWordless }: DetourView,
-  start: Point,
-  grid: TableGrid,
-): readonly Item[] {
+/** Labels each round of the frame that starts at a point, as fully as the round has room for. */
+function roundLabels({ cells }: DetourView, start: Point, grid: TableGrid): readonly Item[] {
   const { diagram } = itemAt(cells, 0);
   if (!diagram.labels) {
     return [];
@@ -121,16 +117,17 @@ function roundLabels(
 
   const geometry = geometryOf(diagram, grid);
   const font = grid.metrics.labelFont;
-  const word = diagram.roundWord ?? 'round';
-  const hasWord = !isWordless || grid.medium.keepsRoundWord;
-  const prefixes = [...(hasWord ? [`${word} `] : []), 'r=', ''];
+  const labelsOf = (round: number): readonly string[] => [
+    roundLabel(round, diagram.roundWord),
+    roundLabel(round, ROUND_SYMBOL),
+    `${round}`,
+  ];
 
   return diagram.columns.map((column, i) => {
     const left = itemAt(geometry.edges, i);
     const right = itemAt(geometry.edges, i + 1);
     const at = { x: start.x + grid.start - geometry.start + (left + right) / 2, y: start.y };
-    const labels =
-      column.kind === 'round' ? prefixes.map((prefix) => prefix + column.round) : ['⋯'];
+    const labels = column.kind === 'round' ? labelsOf(column.round) : ['⋯'];
     const fitting = labels.find((label) => proseWidth(label, font) + font / 3 <= right - left);
     return text(at, 'middle', fitting ?? itemAt(labels, -1), font, 'round');
   });

@@ -43,12 +43,22 @@ const IN_PRINT: DetourSize = { zoom: 1.14, row: 17, proseFont: 11.4 };
 /** A question has 10-point text, and its lines are far enough apart to draw between them. */
 const QUESTION_IN_PRINT: DetourSize = { zoom: 1.14, row: FOR_PEN.minRow, proseFont: 13.34 };
 
-/** All text on a slide has at least 8 points. The first size that fits is taken. */
-const ON_SLIDE: readonly DetourSize[] = [20, 18, 16, 15, 14, 13, 12, 11].map((row) => ({
-  zoom: 1.15,
-  row,
-  proseFont: 10.9,
-}));
+interface SlideChoice {
+  readonly size: DetourSize;
+  readonly footer: 'all' | 'notes' | 'none';
+}
+
+/**
+ * The first of these that fits a slide is taken. The legend, and then the notes, give way before
+ * the text shrinks below 8 points.
+ */
+const SLIDE_CHOICES: readonly SlideChoice[] = (['all', 'notes', 'none'] as const).flatMap(
+  (footer) =>
+    [20, 18, 16, 15, 14, 13, 12, 11].map((row) => ({
+      footer,
+      size: { zoom: 1.15, row, proseFont: 10.9 },
+    })),
+);
 
 /** A round is at most this much wider than the distance between the first and the last process. */
 const MAX_ROUND_SHAPE = 1.45;
@@ -94,29 +104,23 @@ export function detourPage(
  */
 export function detourOverlays(table: DetourTable, room: Room, legend: boolean): readonly Block[] {
   const view = viewOf(table);
-  const overlay = (size: DetourSize, shownLinks: number, hasFooter: boolean): Block => {
+  const overlay = ({ size, footer }: SlideChoice, shownLinks: number): Block => {
     const grid = detourGrid(table, room.width, size);
     const body = centred(detourBlock({ ...view, shownLinks }, grid), room.width);
-    const footer = hasFooter ? footerBlocks(table, grid, legend) : [];
-    return stack([body, ...paragraph(table.caption, grid), ...footer], 2, 'left');
+    const below = footer === 'none' ? [] : footerBlocks(table, grid, legend && footer === 'all');
+    return stack([body, ...paragraph(table.caption, grid), ...below], 2, 'left');
   };
 
-  // The legend and the notes give way before the text shrinks.
-  const choices = [true, false].flatMap((hasFooter) =>
-    ON_SLIDE.map((size) => ({ size, hasFooter })),
+  const fitting = SLIDE_CHOICES.find(
+    (choice) => overlay(choice, view.shownLinks).height <= room.height,
   );
-  const fitting = choices.find(
-    ({ size, hasFooter }) => overlay(size, view.shownLinks, hasFooter).height <= room.height,
-  );
-  const { size, hasFooter } = fitting ?? itemAt(choices, -1);
-
   const stages = table.question ? [view.shownLinks] : view.cells.keys();
-  return [...stages].map((shownLinks) => overlay(size, shownLinks, hasFooter));
+  return [...stages].map((shownLinks) => overlay(fitting ?? itemAt(SLIDE_CHOICES, -1), shownLinks));
 }
 
 function viewOf({ rows, detour }: DetourTable): DetourView {
-  const { cells, isWordless = false } = itemAt(rows, 0);
-  return { cells, captions: detour, isWordless, shownLinks: cells.length - 1 };
+  const { cells } = itemAt(rows, 0);
+  return { cells, captions: detour, shownLinks: cells.length - 1 };
 }
 
 /** Returns the sizes at which half of the cells fill a width, unless they would get too flat. */

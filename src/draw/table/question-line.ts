@@ -33,7 +33,10 @@ export function questionLineBlock(line: TableLine, grid: TableGrid, cache: ItemC
   });
   const links = cells.flatMap((cell, i) => {
     const x = leftOf(grid, column + i) + gapCentre(grid);
-    return [...linkSign(cell, { x, y: namesTop }, grid), ...witnessBox(cell, { x, y: boxesTop }, grid)];
+    return [
+      ...linkSign(cell, { x, y: namesTop }, grid),
+      ...witnessBox(cell, { x, y: boxesTop }, grid),
+    ];
   });
   const names = processNames(geometry, { x: leftOf(grid, column) - NAME_GAP, y: 0 }, grid);
 

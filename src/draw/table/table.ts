@@ -1,5 +1,6 @@
 import { capitalize } from '../../support/text/capitalize.js';
 import type { Picture, PictureCell } from '../model/picture.js';
+import { withoutChanges } from '../model/without-changes.js';
 
 /**
  * Executions in rows of equal cells. Every figure of the proof, from a single execution to the
@@ -204,6 +205,26 @@ export function withTableCaption<T extends ChainTable | ProofTable>(table: T, ca
 export function wordlessRow({ role, column, cells }: TableRow): TableRow {
   const bare = cells.map((it) => ({ ...it, step: undefined, origin: undefined }));
   return { role, column, cells: bare, isWordless: true };
+}
+
+/** Returns a cell without the link that leads to it, for the start of a line. */
+export function withoutStep({
+  name,
+  diagram,
+  ahead,
+  solution,
+  notation,
+  summary,
+}: TableCell): TableCell {
+  return {
+    name,
+    diagram: withoutChanges(diagram),
+    ahead,
+    relation: undefined,
+    solution,
+    notation,
+    summary,
+  };
 }
 
 /** A row's label and its cost, as one line. */

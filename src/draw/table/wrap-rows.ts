@@ -1,4 +1,3 @@
-import { withoutChanges } from '../layout/slides.js';
 import { questionLines } from './question-lines.js';
 import {
   type ChainTable,
@@ -7,6 +6,7 @@ import {
   type TableRow,
   type TableWords,
   tableWords,
+  withoutStep,
 } from './table.js';
 
 /** The cells of a row that are side by side. */
@@ -92,26 +92,6 @@ function lookingAhead(cell: TableCell): TableCell {
   return cell.ahead && cell.relation?.kind !== 'different'
     ? { ...cell, diagram: cell.ahead }
     : cell;
-}
-
-/** Returns a cell without the link that leads to it, for the start of a line. */
-export function withoutStep({
-  name,
-  diagram,
-  ahead,
-  solution,
-  notation,
-  summary,
-}: TableCell): TableCell {
-  return {
-    name,
-    diagram: withoutChanges(diagram),
-    ahead,
-    relation: undefined,
-    solution,
-    notation,
-    summary,
-  };
 }
 
 function headingsOf(cells: readonly TableCell[], column: number): readonly TableHeading[] {

@@ -5,9 +5,9 @@ import { layOutDiagram } from '../../draw/layout/diagram/standalone-diagram.js';
 import type { Block, Item, Point, TextItem, TextRole } from '../../draw/layout/figure.js';
 import { box, group, text } from '../../draw/layout/items.js';
 import { decisionBlock, relationBlock, slotWidth } from '../../draw/layout/picture-rows.js';
-import { withoutChanges } from '../../draw/layout/slides.js';
 import { lines, measure, packed } from '../../draw/model/label.js';
 import { splitLabel } from '../../draw/model/label-parts.js';
+import { withoutChanges } from '../../draw/model/without-changes.js';
 import type { LevelCell } from './row-cells.js';
 
 /* Lays out a ≈ as its row of executions, with room for the buttons that open its parts. */

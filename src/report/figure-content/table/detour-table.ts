@@ -5,8 +5,8 @@ import {
   type DetourCaptions,
   type TableRow,
   tableWords,
+  withoutStep,
 } from '../../../draw/table/table.js';
-import { withoutStep } from '../../../draw/table/wrap-rows.js';
 import type { Model } from '../../../kernel/index.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import type { DetourMessage } from '../../../similarity/generate/detour.js';
@@ -56,7 +56,7 @@ export function detourFrames(whole: Excerpt): Excerpt {
   return { model: whole.model, steps: lettered };
 }
 
-/** Builds the figure of a detour from its frames, or a question about it, or that question's key. */
+/** Builds the figure of a detour from its frames, a question about it, or that question's key. */
 export function* detourTable(
   frames: Excerpt,
   message: DetourMessage,

@@ -33,7 +33,11 @@ interface RowChoice {
  * Builds a chain that students complete with a pen, or its key. It has no marks and no decisions,
  * so that it looks the same whether or not its links hold.
  */
-export function* questionTable(excerpt: Excerpt, options: TableOptions, { isOneRow }: RowChoice = {}): Work<ChainTable> {
+export function* questionTable(
+  excerpt: Excerpt,
+  options: TableOptions,
+  { isOneRow }: RowChoice = {},
+): Work<ChainTable> {
   const asked = { ...options, solution: false, marks: false, isQuestion: true };
   const steps = yield* chainSteps(excerpt, chainDecisions(excerpt, { decisions: false }), asked);
   const boxes = yield* witnessBoxes(excerpt, options);

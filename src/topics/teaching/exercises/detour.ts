@@ -22,6 +22,9 @@ import { questionSteps } from './step-tables.js';
 /** The positions of B and C, which students draw. No chain has fewer executions between A and D. */
 const BLANKS = [1, 2];
 
+/** The sender's lost messages of the last round would hide those of the receiver. */
+const LOOK = { isSilenceBare: true };
+
 /**
  * Shows two executions that differ in one message of the last round but one, and asks for a chain
  * between them. This is the induction step: the message's receiver must crash too.
@@ -42,9 +45,13 @@ export const detourExercise: MakeExercise = (source) => {
   const sentences = (...parts: readonly ((names: DetourNames) => string)[]): Wording =>
     about((names) => parts.flatMap((part) => part(names) || []).join(' '));
 
-  const draw = questionSteps(model, steps, { links: 'asked', blank: BLANKS });
+  const draw = questionSteps(model, steps, { ...LOOK, links: 'asked', blank: BLANKS });
   const onPaper = (copy: PaperCopy): readonly PaperTask[] => {
-    const { key = [], picture, ...row } = answerRow(source, steps, { drawn: BLANKS }, copy);
+    const {
+      key = [],
+      picture,
+      ...row
+    } = answerRow(source, steps, { ...LOOK, drawn: BLANKS }, copy);
     return [
       { task: sentences(words.given) },
       { task: words.why, room: 3, key: [about(words.because)] },

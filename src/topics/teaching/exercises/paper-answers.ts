@@ -6,7 +6,7 @@ import { type Names, processName, valueName } from '../../../support/text/names.
 import type { ExerciseSource, ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
 import type { Wording } from '../prose.js';
 import { witnesses } from './chain-steps.js';
-import { cellsAcross, sheetTable, stepCells } from './step-tables.js';
+import { cellsAcross, type StepsLook, sheetTable, stepCells } from './step-tables.js';
 
 /* The boxes and empty cells in which students answer with a pen, and what the key puts in them. */
 
@@ -15,7 +15,7 @@ type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
 /** The key lists the other right executions only if they have at most this many crashes in all. */
 const MAX_LISTED_CRASHES = 8;
 
-interface PaperBlanks {
+interface PaperBlanks extends Pick<StepsLook, 'isSilenceBare'> {
   /** The positions of the executions that students draw. */
   readonly drawn: readonly number[];
   /** The positions of all empty cells, if some are only for notes. */
@@ -26,13 +26,13 @@ interface PaperBlanks {
 export function answerRow(
   source: PaperSource,
   steps: ExerciseSteps,
-  { drawn, blank = drawn }: PaperBlanks,
+  { drawn, blank = drawn, ...look }: PaperBlanks,
   { isSolved, names }: PaperCopy,
 ): Pick<PaperTask, 'picture' | 'key' | 'solution'> {
   const { model, texts } = source;
-  const question = stepCells(model, steps, { links: 'asked', blank, names });
+  const question = stepCells(model, steps, { ...look, links: 'asked', blank, names });
   const shown = isSolved
-    ? withGivenFrames(stepCells(model, steps, { links: 'asked', names }), question)
+    ? withGivenFrames(stepCells(model, steps, { ...look, links: 'asked', names }), question)
     : question;
   const cells = shown.map((cell, i): TableCell => ({ ...cell, isAnswer: drawn.includes(i) }));
   if (!isSolved) {

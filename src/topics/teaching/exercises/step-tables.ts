@@ -15,13 +15,15 @@ export interface StepsLook extends Pick<TableOptions, 'names' | 'highlight' | 'm
   readonly links: 'asked' | 'claimed' | 'judged' | 'none';
   /** The positions of the empty cells. */
   readonly blank?: readonly number[];
+  /** Whether a process that sends nothing is only a cross. By default, its lost messages show. */
+  readonly isSilenceBare?: boolean;
 }
 
 /** Builds an exercise's cells. Nothing in them, not even their size, depends on a blank. */
 export function stepCells(
   model: Model,
   chain: ExerciseSteps,
-  { links, blank = [], ...options }: StepsLook,
+  { links, blank = [], isSilenceBare, ...options }: StepsLook,
 ): readonly TableCell[] {
   const claims = { model, steps: chain.map((it) => ({ ...it, isClaimed: links !== 'judged' })) };
   const steps = chain.map(({ execution, name }, i) => ({
@@ -31,7 +33,8 @@ export function stepCells(
     relation: i > 0 && links !== 'none' ? relationTo(claims, i) : undefined,
     marks: 'changes' as const,
   }));
-  const senders = chain.flatMap((it, i) => (blank.includes(i) ? [] : failingIn(it.execution)));
+  const failing = chain.flatMap((it, i) => (blank.includes(i) ? [] : failingIn(it.execution)));
+  const senders = isSilenceBare ? [] : failing;
   const blankIndices = blank.length > 0 ? new Set(blank.map(BigInt)) : undefined;
   // An exercise has its own task, which does not say to keep the inputs.
   const asked = withGivenInputs(steps, { model }, { blankIndices, caption: false });
@@ -84,7 +87,7 @@ export function questionSteps(
       return sheetTable(model, question);
     }
 
-    const key = stepCells(model, steps, { links: 'judged', names });
+    const key = stepCells(model, steps, { ...look, links: 'judged', blank: [], names });
     return sheetTable(model, look.links === 'asked' ? withGivenFrames(key, question) : key);
   };
 }
