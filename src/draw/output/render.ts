@@ -151,7 +151,7 @@ function renderMermaid({ body, title, caption }: Frame): string {
 /** The default of Mermaid's `maxTextSize`, which a diagram cannot override. */
 const MERMAID_MAX_TEXT_SIZE = 50_000;
 
-/** Renders Beamer slides. They have a title even if the figure shows none, unless it has no words. */
+/** Renders Beamer slides. They show even a hidden title, unless the figure has no words. */
 function renderSlides(
   { body, title, caption }: Frame,
   style: RenderStyle,

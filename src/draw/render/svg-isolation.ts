@@ -31,7 +31,7 @@ const INHERITED = [
 /** Other properties that pages set for common class names. Only the root's are up to the page. */
 const NOT_INHERITED = ['display', 'opacity', 'filter', 'text-decoration'];
 
-/** The elements of a figure. In a copy that `<use>` makes, the shared group is the only ancestor. */
+/** The elements of a figure. In a copy made by `<use>`, the shared group is the root. */
 const ELEMENTS = `.${ROOT_CLASS} *,g[id^=${GROUP_PREFIX}],g[id^=${GROUP_PREFIX}] *`;
 
 /** Matches every element, and gives a selector more weight than any number of classes has. */

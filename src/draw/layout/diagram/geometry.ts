@@ -184,7 +184,7 @@ export class Geometry {
     return place;
   }
 
-  /** A crash that follows its arrows moves to a gap between them, but never to the round's start. */
+  /** A crash that follows its arrows moves to a gap between them, but not near the start. */
   #placeCrash(at: Spot): Point {
     const preferred = moved(this.point(at), this.#columns.crashOffset(at));
     if (at.side !== 'start' || hasCrashAtStart(this.diagram, at)) {
