@@ -43,6 +43,9 @@ const IN_PRINT: DetourSize = { zoom: 1.14, row: 17, proseFont: 11.4 };
 /** A question has 10-point text, and its lines are far enough apart to draw between them. */
 const QUESTION_IN_PRINT: DetourSize = { zoom: 1.14, row: FOR_PEN.minRow, proseFont: 13.34 };
 
+/** A worksheet sets its own sentences, so the figure has only the 8-point legend. */
+const ON_WORKSHEET: DetourSize = { ...QUESTION_IN_PRINT, proseFont: 10.7 };
+
 interface SlideChoice {
   readonly size: DetourSize;
   readonly footer: 'all' | 'notes' | 'none';
@@ -74,9 +77,7 @@ export function detourPage(
   table: DetourTable,
   { width, legend }: SheetOptions,
 ): { readonly block: Block; readonly zoom: number } {
-  const isQuestion = table.question !== undefined || table.penCells !== undefined;
-  const printSize = isQuestion ? QUESTION_IN_PRINT : IN_PRINT;
-  const size = width === undefined ? ON_SCREEN : printSize;
+  const size = width === undefined ? ON_SCREEN : sizeInPrint(table);
   const { margin } = width === undefined ? SCREEN : PRINT;
   const grid = detourGrid(table, (width ?? SCREEN.width) - 2 * margin, size);
 
@@ -116,6 +117,13 @@ export function detourOverlays(table: DetourTable, room: Room, legend: boolean):
   );
   const stages = table.question ? [view.shownLinks] : view.cells.keys();
   return [...stages].map((shownLinks) => overlay(fitting ?? itemAt(SLIDE_CHOICES, -1), shownLinks));
+}
+
+function sizeInPrint({ question, penCells }: DetourTable): DetourSize {
+  if (penCells !== undefined) {
+    return ON_WORKSHEET;
+  }
+  return question ? QUESTION_IN_PRINT : IN_PRINT;
 }
 
 function viewOf({ rows, detour }: DetourTable): DetourView {

@@ -20,7 +20,7 @@ const CLEARANCE = 4;
 /** Returns the width of the widest of these links, before zooming. */
 export function linksWidth(relations: readonly (DrawnRelation | undefined)[]): number {
   const widths = relations.map((relation) =>
-    relation?.kind === 'asked' ? PEN_BOX.width : proseWidth(witnessOf(relation), FONT.witness),
+    relation?.kind === 'asked' ? PEN_BOX.minWidth : proseWidth(witnessOf(relation), FONT.witness),
   );
   return Math.max(FONT.sign, ...widths) + 2 * CLEARANCE;
 }
@@ -135,7 +135,7 @@ function witnessItems(
   grid: TableGrid,
 ): readonly Item[] {
   if (relation?.kind === 'asked') {
-    return penBox(relation.answer, at, PEN_BOX.width * grid.zoom, grid);
+    return penBox(relation.answer, at, PEN_BOX.minWidth * grid.zoom, grid);
   }
   const witness = witnessOf(relation);
   return witness ? [text(at, 'middle', witness, FONT.witness * grid.zoom, 'process', 'lit')] : [];
