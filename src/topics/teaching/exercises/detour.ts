@@ -58,7 +58,7 @@ export const detourExercise: MakeExercise = (source) => {
       {
         ...row,
         ...(picture && { picture: asDetour(picture) }),
-        task: sentences(() => words.draw, hint),
+        task: sentences(() => words.draw(model.f), hint),
         key: [...key, about(words.others)],
       },
     ];
