@@ -17,7 +17,7 @@ inputs:
     description: A folder of scenarios to replay, instead of grading
     default: ""
   forbid-unchecked:
-    description: With scenarios, set to false to pass even if a proof or an expectation is not checked
+    description: With scenarios, set to false to only list the proofs and expectations that no scenario checks
     default: "true"
   assignment:
     description: The assignment file (see "sameview schema assignment")

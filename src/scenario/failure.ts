@@ -2,14 +2,13 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import type { Position } from '../support/input/diagnostic.js';
 import { count } from '../support/text/count.js';
-import { list } from '../support/text/list.js';
 import { commandsOf } from './command-line.js';
 import { differenceLines, isNewError } from './difference-text.js';
 import type { ResultDifference } from './differences.js';
 import { isOnlyUnfinished } from './expectation.js';
 import type { FoundScenario } from './found.js';
 import type { CommandReport } from './pipeline.js';
-import { commentsExpecting } from './proof-scenario.js';
+import { adviceForProof } from './proof-advice.js';
 import type { ScenarioOutcome } from './replay.js';
 import type { ReplayedScenario } from './replay-all.js';
 import type { Scenario } from './scenario.js';
@@ -27,7 +26,7 @@ export interface ScenarioFailure {
 interface FailureCause {
   readonly message: string;
   readonly hint?: string | undefined;
-  /** Both are set if the error is in a file. Its path starts in the current directory. */
+  /** Set if the error is in a file. Its path starts in the current directory. */
   readonly file?: string;
   readonly at?: Position;
 }
@@ -50,7 +49,7 @@ export function failureOf(replayed: ReplayedScenario): ScenarioFailure | undefin
     cause,
     differences: firstLines(differenceLines(differences)),
     advice: found.scenario.expectedOnLine
-      ? adviceForProof(found.scenario, outcome)
+      ? adviceForProof(found, outcome)
       : adviceForDraft(found.scenario, outcome),
   };
 }
@@ -75,7 +74,8 @@ function causeOf(
   }
 
   const message = 'the result is not the expected one';
-  return { message, file: found.manifest, at: { line, column: 1 }, ...cause };
+  const place = found.scenario.implied ? {} : { at: { line, column: 1 } };
+  return { message, file: found.manifest, ...place, ...cause };
 }
 
 /** Returns the first error that a command found in its input, or else what a valid chain lacks. */
@@ -95,7 +95,7 @@ function reportedCause(
     const cause = { message: `${code}: ${message}`, hint };
     const file = pathFrom(directory, error.source);
     // Standard input and a chain in quotes have positions too, but no file.
-    return at && existsSync(file) ? { ...cause, file, at } : cause;
+    return existsSync(file) ? { ...cause, file, ...(at && { at }) } : cause;
   }
 
   const shortfall = reports.at(-1)?.shortfall;
@@ -134,34 +134,4 @@ const DRAFT_HINT =
 function adviceForDraft({ expect }: Scenario, { result }: ScenarioOutcome): readonly string[] {
   const expectsDraft = [expect.result, expect.json].some(isOnlyUnfinished);
   return isOnlyUnfinished(result?.reports.at(-1)?.facts) && !expectsDraft ? [DRAFT_HINT] : [];
-}
-
-const PART_HINT = 'if this is only a part of a proof, add the line: # options: --claim similar';
-
-function adviceForProof(
-  scenario: Scenario,
-  { result, differences }: ScenarioOutcome,
-): readonly string[] {
-  const { expect, expectedOnLine } = scenario;
-  const report = result?.reports[0];
-  const hasChangedFact = differences.some(({ kind }) => kind === 'fact');
-  if (!expectedOnLine || !report || !hasChangedFact) {
-    return [];
-  }
-
-  // The options that a sketch implies accept any valid chain, so this verdict says too little.
-  if (expect.result?.['verdict'] === 'sketch' && report.facts?.['verdict'] === 'accepted') {
-    const choice = '"# expect: accepted", or for a draft with "# expect: unfinished"';
-    return [`if this is intended, replace line ${expectedOnLine} with ${choice}`];
-  }
-
-  const comments = commentsExpecting(report, scenario).map((comment) => `"${comment}"`);
-  if (comments.length === 0) {
-    return [];
-  }
-
-  const replacement = `if this is intended, replace line ${expectedOnLine} with ${list(comments)}`;
-  const code = report.cause?.diagnostic.code;
-  const mayBePart = expect.exit === 0 && (code === 'claim.start' || code === 'claim.end');
-  return mayBePart ? [PART_HINT, replacement] : [replacement];
 }

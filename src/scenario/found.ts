@@ -27,6 +27,8 @@ export interface FoundScenario {
   /** The path of the file that describes it, which is either JSON or a proof. */
   readonly manifest: string;
   readonly scenario: Scenario;
+  /** For a proof that the user may not have meant, says how to keep it out of the search. */
+  readonly exclusionAdvice?: () => string;
 }
 
 /** A file that should describe a scenario, but does not. It counts as a failed scenario. */

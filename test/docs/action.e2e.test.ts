@@ -118,15 +118,18 @@ n=4 f=1
 test.each([
   ['--no-forbid-unchecked', 0, 'notice'],
   ['', 1, 'error'],
-])('the GitHub Action annotates an unchecked proof (%s)', (ALLOW_UNCHECKED, status, level) => {
-  const write = writerIn(folder);
-  write('mixed/checked.chain', `# expect: accepted\n${PROOF}`);
-  write('mixed/new.chain', PROOF);
-  expect(runStep(0, { SCENARIOS: 'mixed', ALLOW_UNCHECKED })).toMatchObject({
-    status,
-    stdout: expect.stringContaining(`::${level} file=mixed/new.chain`),
-  });
-});
+])(
+  'the Action annotates a false proof without a scenario (%s)',
+  (ALLOW_UNCHECKED, status, level) => {
+    const write = writerIn(folder);
+    write('mixed/checked.chain', `# expect: accepted\n${PROOF}`);
+    write('mixed/new.chain', 'n=3 f=1\n000 ~ 111\n');
+    expect(runStep(0, { SCENARIOS: 'mixed', ALLOW_UNCHECKED })).toMatchObject({
+      status,
+      stdout: expect.stringContaining(`::${level} file=mixed/new.chain`),
+    });
+  },
+);
 
 test.each([
   [{ PROOFS: 'my proofs\n-first.chain\n' }, 0, 'file=-first.chain'],

@@ -97,12 +97,6 @@ describe('scenarios without an argument', () => {
     const { exit, text } = runIn(folderWith({ [path]: proof }), 'scenarios');
     expect([exit, text]).toEqual([1, expect.stringContaining('mine.proof')]);
   });
-
-  test('looks for unchecked proofs only in the usual folders', () => {
-    const files = { 'checks/good.chain': GOOD, 'proofs/a.chain': FALSE, 'proofs/b.chain': GOOD };
-    expect(runIn(folderWith(files), 'scenarios').exit).toBe(0);
-    expect(runIn(folderWith({ ...files, 'checks/a.chain': FALSE }), 'scenarios').exit).toBe(1);
-  });
 });
 
 describe.skipIf(spawnSync('git', ['--version']).status !== 0)('in a Git repository', () => {
@@ -159,7 +153,8 @@ test.each([
 ])('"%s" with the expectation %j checks the proof: %s', async (run, expected, isChecked) => {
   const folder = folderWith({ 'p.chain': FALSE, 'scenario.json': scenario(run, expected) });
   const { stdout } = await sameview(['scenarios', folder, '--list', '--json']);
-  expect(JSON.parse(stdout).unchecked).toHaveLength(isChecked ? 0 : 1);
+  const listed: readonly { implied?: true }[] = JSON.parse(stdout).scenarios;
+  expect(listed.filter(({ implied }) => implied)).toHaveLength(isChecked ? 0 : 1);
 });
 
 test.each(['check', 'verify'])('%s refuses a range of f that it cannot cover', async (command) => {

@@ -139,8 +139,8 @@ describe('a bundled group', () => {
   test('gives way to a folder of that name that holds a proof', () => {
     write('similarity/mine.chain', 'n=3 f=1\n000\n');
     expect(scenarios('similarity')).toMatchObject({
-      status: 2,
-      stderr: expect.stringContaining('mine.chain'),
+      status: 1,
+      stdout: expect.stringContaining('mine.chain'),
     });
   });
 
@@ -154,11 +154,15 @@ describe('a bundled group', () => {
     },
   );
 
-  test('is listed without an argument next to a proof that is no scenario', () => {
+  test('is not listed without an argument next to a proof', () => {
     write('mine.chain', 'n=3 f=1\n000\n');
-    expect(scenarios('--list')).toMatchObject({
-      status: 0,
-      stdout: expect.stringContaining('(slides)'),
+    expect(scenarios('--list').stdout).toBe('mine.chain  check mine.chain --claim bound\n');
+  });
+
+  test('is never updated', () => {
+    expect(scenarios('--update')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('requires a folder'),
     });
   });
 });

@@ -136,7 +136,6 @@ test.each([
   ['new scenario checks/a -- check lost.chain', 'file.unreadable'],
   ['new scenario checks/a -- chek proof.chain', 'usage'],
   ["new scenario checks/a -- 'expand lost.proof | check -'", 'file.unreadable'],
-  ['scenarios --update', 'requires a folder'],
 ])('%s is rejected with the reason', async (line, words) => {
   expect(await (await repository()).run(line)).toMatchObject({
     exit: 2,
