@@ -8,8 +8,8 @@ import nodePath, { basename, dirname, join, type PlatformPath, resolve } from 'n
 export interface ScenarioPermissions {
   readonly folder: string;
   readonly isTrusted: boolean;
-  /** If set, the commands run there, among the user's files, so what they write is discarded. */
-  readonly directory?: string | undefined;
+  /** Whether output files are produced without being written, which needs no trust. */
+  readonly discardsOutput?: boolean;
 }
 
 /** The environment variable that tells a command its rights. No scenario can change it. */
@@ -21,10 +21,10 @@ export const DISCARD_VARIABLE = 'SAMEVIEW_SCENARIO_DISCARD';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 export function environmentOf(permissions: ScenarioPermissions): Environment {
-  const { folder, isTrusted, directory } = permissions;
+  const { folder, isTrusted, discardsOutput } = permissions;
   return {
     [PERMISSIONS_VARIABLE]: `${isTrusted ? 'trusted' : 'stranger'}:${resolve(folder)}`,
-    [DISCARD_VARIABLE]: directory === undefined ? undefined : 'true',
+    [DISCARD_VARIABLE]: discardsOutput ? 'true' : undefined,
   };
 }
 

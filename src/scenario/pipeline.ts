@@ -10,6 +10,8 @@ export interface Pipeline {
   readonly directory: string;
   /** The variables that hold the commands' permissions. */
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The output files to compare with those on the disk. */
+  readonly listedFiles?: readonly string[] | undefined;
 }
 
 /** A worker's answer. A string says why the pipeline has no result. */
@@ -45,9 +47,26 @@ export interface CommandReport {
   /** The values of the arguments and options that are declared as paths. */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
+  readonly format?: string | undefined;
+  /** The output files that it has produced in full, if they were discarded. */
+  readonly written?: readonly WrittenFile[];
   /** Set if the command ran without reading what the command before it wrote. */
   readonly ignoresPipe?: boolean;
 }
+
+/** An output file that was discarded. */
+export interface WrittenFile {
+  readonly path: string;
+  /** The pipeline's `listedFiles` that name it. */
+  readonly listedAs: readonly string[];
+  /** Set if the file is listed. */
+  readonly comparison?: FileComparison;
+}
+
+/** How the file on the disk compares with a command's output, apart from line ends. */
+export type FileComparison =
+  | { readonly kind: 'current' | 'stale' | 'missing' }
+  | { readonly kind: 'incomparable'; readonly reason: string };
 
 /** The pipeline was stopped or could not start; the message says why. */
 export class PipelineStopped extends Error {}

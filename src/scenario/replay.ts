@@ -1,9 +1,11 @@
 import { resolve } from 'node:path';
+import { shellOf } from '../support/text/shell.js';
 import { commandsOf } from './command-line.js';
 import { differences, type ResultDifference } from './differences.js';
 import { verdictsIn } from './expectation.js';
+import { type Redraw, redrawsOf } from './listed-files.js';
 import { environmentOf, realPathOf, type ScenarioPermissions } from './permissions.js';
-import { type PipelineResult, PipelineStopped } from './pipeline.js';
+import { type Pipeline, type PipelineResult, PipelineStopped } from './pipeline.js';
 import type { Scenario } from './scenario.js';
 import type { ScenarioWorker } from './worker.js';
 
@@ -16,6 +18,8 @@ export interface ScenarioOutcome {
   readonly differences: readonly ResultDifference[];
   /** Missing if the commands did not finish. */
   readonly result?: PipelineResult;
+  /** How to bring the listed files up to date, if any is stale or missing. */
+  readonly redraws?: readonly Redraw[];
   readonly seconds: number;
 }
 
@@ -51,15 +55,19 @@ export async function replay(
 async function runAndCompare(
   scenario: Scenario,
   permissions: ScenarioPermissions,
-  supervision: Supervision,
+  { worker, seconds, signal }: Supervision,
 ): Promise<Omit<ScenarioOutcome, 'seconds'>> {
-  const result = await run(scenario, permissions, supervision);
+  const pipeline = await pipelineOf(scenario, permissions);
+  const result = await worker.run(pipeline, seconds, signal);
+
   const changes = differences(result, scenario.expect);
   if (changes.length === 0 && checksNothing(scenario, result)) {
     const message = 'nothing was checked, because the options make "check" end without a verdict';
     return { differences: [{ kind: 'other', message }], result };
   }
-  return { differences: changes, result };
+
+  const redraws = redrawsOf(pipeline, result, shellOf(process.env));
+  return { differences: changes, result, ...(redraws.length > 0 && { redraws }) };
 }
 
 /** A proof with a range of sizes expects only the exit code 0, which `--help` gives too. */
@@ -68,18 +76,19 @@ function checksNothing({ expectedOnLine }: Scenario, { reports }: PipelineResult
   return expectedOnLine !== undefined && !hasVerdict;
 }
 
-/** Runs the scenario's commands in its directory, which is its folder unless it names another. */
-async function run(
-  scenario: Scenario,
+/** The commands run in the scenario's directory, which is its folder unless it names another. */
+async function pipelineOf(
+  { run, directory, expect }: Scenario,
   permissions: ScenarioPermissions,
-  { worker, seconds, signal }: Supervision,
-): Promise<PipelineResult> {
+): Promise<Pipeline> {
   const folder = resolve(permissions.folder);
-  const directory = scenario.directory && resolve(await realPathOf(folder), scenario.directory);
-  const pipeline = {
-    commands: commandsOf(scenario.run),
-    directory: directory ?? folder,
-    environment: environmentOf({ ...permissions, directory }),
+  const { files = [] } = expect;
+  // A `directory` holds the user's own files, and a listed file is the user's wherever it is.
+  const discardsOutput = directory !== undefined || files.length > 0;
+  return {
+    commands: commandsOf(run),
+    directory: directory === undefined ? folder : resolve(await realPathOf(folder), directory),
+    environment: environmentOf({ ...permissions, discardsOutput }),
+    listedFiles: files,
   };
-  return worker.run(pipeline, seconds, signal);
 }

@@ -1,5 +1,6 @@
 import { isatty } from 'node:tty';
 import type { System } from '../../commands/framework/host/context.js';
+import type { Files } from '../../commands/framework/host/files.js';
 import type { CommandHost } from '../../commands/framework/host/host.js';
 import { createInterruptHolder } from './interrupts.js';
 import { hasWaitingInput, peekStdin, spaceForStdout } from './redirection.js';
@@ -34,10 +35,12 @@ export interface Io {
    * operating system ends the process at once. The parent process sees no difference.
    */
   readonly holdInterrupts: () => () => Promise<void>;
+  /** Receives each output file that a scenario discards, in place of the disk. */
+  readonly writeDiscarded?: Files['write'];
 }
 
 /** The process without its streams. */
-export type ProcessState = Pick<Io, 'env' | 'signal' | 'holdInterrupts'>;
+export type ProcessState = Pick<Io, 'env' | 'signal' | 'holdInterrupts' | 'writeDiscarded'>;
 
 /** The reader of our output has closed the pipe, as in `| head`. This is not an error. */
 export class ClosedPipe extends Error {}

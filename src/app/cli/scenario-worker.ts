@@ -1,9 +1,15 @@
 import { existsSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
-import type { CommandReport, Pipeline, PipelineReply } from '../../scenario/pipeline.js';
+import type {
+  CommandReport,
+  Pipeline,
+  PipelineReply,
+  WrittenFile,
+} from '../../scenario/pipeline.js';
 import { createInterruptHolder, exitWithSignal } from './interrupts.js';
 import { ClosedPipe, Interrupted, type Io, type Output } from './io.js';
 import { run } from './run.js';
+import { compareOutput } from './scenario/compare-output.js';
 import { scenarioReport } from './scenario/scenario-report.js';
 
 /* The process of a `ScenarioWorker`. It runs each pipeline that it is sent, and replies. */
@@ -20,7 +26,8 @@ function reply(message: PipelineReply): void {
 }
 
 /** The commands take turns, so that a long stream never has to fit in memory. */
-async function runPipeline({ commands, directory, environment }: Pipeline): Promise<PipelineReply> {
+async function runPipeline(pipeline: Pipeline): Promise<PipelineReply> {
+  const { commands, directory, environment, listedFiles = [] } = pipeline;
   if (!existsSync(directory)) return `could not start: no folder ${directory}`;
   process.chdir(directory);
   // The user's code inherits these variables, so that they also bind any command that it starts.
@@ -42,7 +49,7 @@ async function runPipeline({ commands, directory, environment }: Pipeline): Prom
       const input = inputs[i]!;
       const output = inputs[i + 1];
       const closed = (output?.closed ?? new AbortController()).signal;
-      const stage = await runCommand(words, {
+      const stage = await runCommand(words, listedFiles, {
         ...shared,
         ...(i > 0 && { peekStdin: () => 'pipe' as const }),
         stdin: input.read(),
@@ -66,14 +73,20 @@ async function runPipeline({ commands, directory, environment }: Pipeline): Prom
 
 async function runCommand(
   words: readonly string[],
+  listedFiles: readonly string[],
   io: Omit<Io, 'stderr'>,
 ): Promise<{ readonly exit: number; readonly stderr: string; readonly report: CommandReport }> {
   const stderr = new CapturedOutput();
+  const written: WrittenFile[] = [];
+  const writeDiscarded: Io['writeDiscarded'] = async (path, produce) => {
+    written.push(await compareOutput(path, produce, listedFiles));
+  };
+
   let report: CommandReport = {};
-  const exit = await run(words, { ...io, stderr }, async (answered) => {
+  const exit = await run(words, { ...io, stderr, writeDiscarded }, async (answered) => {
     report = await scenarioReport(answered);
   });
-  return { exit, stderr: stderr.text, report };
+  return { exit, stderr: stderr.text, report: { ...report, written } };
 }
 
 /** Connects two commands. A write waits until the reader has caught up, or has ended. */

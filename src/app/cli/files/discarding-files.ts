@@ -18,8 +18,8 @@ export class DiscardingFiles extends DiskFiles {
     return this.#folders.has(folder) ? [] : super.list(folder);
   }
 
-  override write(_: string, produce: (sink: Sink) => Promise<void>): Promise<void> {
-    return produce({ write: discard });
+  override write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void> {
+    return this.io.writeDiscarded?.(path, produce) ?? produce({ write: discard });
   }
 
   override async resultFile(path: string): Promise<ResultFile> {
