@@ -50,7 +50,7 @@ export function failureOf(replayed: ReplayedScenario): ScenarioFailure | undefin
     differences: firstLines(differenceLines(differences)),
     advice: found.scenario.expectedOnLine
       ? adviceForProof(found, outcome)
-      : adviceForDraft(found.scenario, outcome),
+      : [...adviceForDraft(found.scenario, outcome), ...adviceForFiles(outcome)],
   };
 }
 
@@ -134,4 +134,8 @@ const DRAFT_HINT =
 function adviceForDraft({ expect }: Scenario, { result }: ScenarioOutcome): readonly string[] {
   const expectsDraft = [expect.result, expect.json].some(isOnlyUnfinished);
   return isOnlyUnfinished(result?.reports.at(-1)?.facts) && !expectsDraft ? [DRAFT_HINT] : [];
+}
+
+function adviceForFiles({ redraws = [] }: ScenarioOutcome): readonly string[] {
+  return redraws.map(({ file, command }) => `to redraw ${file}, run: ${command}`);
 }
