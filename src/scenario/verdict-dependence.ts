@@ -1,3 +1,4 @@
+import type { Facts } from '../report/answer.js';
 import { commandsOf } from './command-line.js';
 import { expectedExit, fieldsOf } from './expectation.js';
 import type { Scenario } from './scenario.js';
@@ -41,10 +42,15 @@ export function dependsOnVerdicts(
     case 'draw':
     case 'explore':
       // These commands succeed in showing a false link, so only their facts have the verdict.
-      return 'status' in result || 'verdict' in result || exit !== 0;
+      return hasDecidedStatus(result) || 'verdict' in result || exit !== 0;
     case 'grade':
       return statesFacts || stdout.length > 0;
     default:
       return false;
   }
+}
+
+/** A figure of a long proof's start is `undecided`, whether or not the rest of it is right. */
+function hasDecidedStatus({ status }: Facts): boolean {
+  return status !== undefined && status !== 'undecided';
 }

@@ -141,6 +141,7 @@ test.each([
   ['draw p.chain', { result: { status: 'rejected' } }, true],
   ['expand p.chain', { exit: 1 }, true],
   ['draw p.chain', {}, false],
+  ['draw p.chain', { result: { status: 'undecided' } }, false],
   ['similar p.chain 000 000', {}, false],
   ['view p.chain 000', {}, false],
   ['check p.chain --help', {}, false],
