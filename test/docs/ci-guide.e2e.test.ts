@@ -81,41 +81,39 @@ describe('the command for scenarios', () => {
 });
 
 describe('the recipe that keeps a figure current', () => {
-  const recipe = blockAfter('## Keep a figure current');
+  const commands = blockAfter('## Keep a figure current').match(/(?<=^\$ ).+/gm) ?? [];
 
-  function commit(path: string): void {
+  /** Commits these paths, and replays the scenarios in a fresh clone, as a CI job does. */
+  function replayCommitted(...paths: string[]) {
     const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
-    execFileSync('git', ['add', path], { cwd: folder, env });
-    execFileSync('git', [...author, 'commit', '--message', path], { cwd: folder, env });
+    execFileSync('git', ['add', ...paths], { cwd: folder, env });
+    execFileSync('git', [...author, 'commit', '--message', 'Add'], { cwd: folder, env });
+    return run('git clone . clone && cd clone && sameview scenarios ./checks');
   }
+
+  const failure = (text: string) => ({ status: 1, stdout: expect.stringContaining(text) });
 
   beforeEach((context) => {
     tool('Git', context);
-    write('proof.chain', PROOF);
-    expect(run('git init && sameview draw proof.chain -o proof.svg').status).toBe(0);
-    commit('proof.chain');
+    write('proofs/one-crash.chain', PROOF);
+    expect(run(['git init', ...commands].join(' && ')).status).toBe(0);
   });
 
   test('passes for a current figure', () => {
-    commit('proof.svg');
-    expect(run(recipe).status).toBe(0);
+    expect(replayCommitted('.').status).toBe(0);
   });
 
   test('fails for a stale figure', () => {
-    commit('proof.svg');
-    write('proof.chain', PROOF.replace('n=4', 'n=3'));
-    commit('proof.chain');
-    expect(run(recipe)).toMatchObject({ status: 1, stdout: expect.stringContaining('+<svg') });
+    write('proofs/one-crash.chain', PROOF.replace('n=4', 'n=3'));
+    expect(replayCommitted('.')).toMatchObject(failure('proof.svg differs'));
   });
 
   test('fails for a figure that was never committed', () => {
-    expect(run(recipe)).toMatchObject({ status: 1, stderr: expect.stringContaining('proof.svg') });
+    expect(replayCommitted('proofs', 'checks')).toMatchObject(failure('proof.svg is missing'));
   });
 
   test('fails if the figure cannot be drawn', () => {
-    commit('proof.svg');
-    write('proof.chain', 'not a proof');
-    commit('proof.chain');
-    expect(run(recipe).status).toBe(2);
+    write('proofs/one-crash.chain', 'not a proof');
+    expect(replayCommitted('.')).toMatchObject(failure('exit 2, expected 0'));
   });
 });

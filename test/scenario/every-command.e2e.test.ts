@@ -28,7 +28,7 @@ await sameview(['check', '-', '--result', join(root, 'result.json')], { stdin: C
 
 const FILES: Readonly<Record<string, string>> = {
   'a.chain': CHAIN,
-  'sketch.chain': '# remark\nn=3 f=1\nα^0 ≈ α^n\n',
+  'sketch.chain': '# expect: unfinished\n# remark\nn=3 f=1\nα^0 ≈ α^n\n',
   'class/ada/proof.chain': CHAIN,
   'class/bob/proof.chain': CHAIN.replace(/.*111\n$/, ''),
   'hw.json': JSON.stringify({
@@ -78,10 +78,10 @@ const ROWS: readonly (readonly [line: string, change?: Change | 'forbidden'])[] 
     ['sketch.chain', '^n', '^2', '"end" is "110", expected "111"'],
   ],
   ['verify a.chain class -f 1', ['a.chain', ...CUT, '"unfinished", expected "accepted"']],
-  ['generate -n 3 -f 1 -o a.chain', [MANIFEST, '-n 3', '-n 4', '"links" is 28, expected 15']],
+  ['generate -n 3 -f 1 -o new.chain', [MANIFEST, '-n 3', '-n 4', '"links" is 28, expected 15']],
   ['expand sketch.chain', ['sketch.chain', '^n', '^1', '"end" is "100", expected "111"']],
   ['merge result.json', ['result.json', '"111"', '"110"', '"invalid", expected "accepted"']],
-  ['draw a.chain -o out.svg', ['a.chain', '~p2 000', '~p1 000', '"≁p1 000 p0@1", expected "~p2']],
+  ['draw a.chain -o new.svg', ['a.chain', '~p2 000', '~p1 000', '"≁p1 000 p0@1", expected "~p2']],
   ['explore a.chain', ['a.chain', '~p2 000', '~p1 000', '"rejected", expected "accepted"']],
   ['view 010', [MANIFEST, '010', '110', '"proposes" of item 1 of "processes" is 1, expected 0']],
   ["similar 000 '000 p0@1-p2'", [MANIFEST, '-p2', '-p1', 'item 1 of "witnesses" is 2, expected 1']],
