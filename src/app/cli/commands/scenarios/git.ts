@@ -27,7 +27,7 @@ export class IgnoredFolders {
     return this.#below(parent).has(join(parent, name));
   }
 
-  /** Git is asked once about the root, and once about each other repository, such as a submodule. */
+  /** Git is asked once about the root, and once about each submodule or other repository. */
   #below(folder: string): ReadonlySet<string> {
     let ignored = this.#byFolder.get(folder);
     if (ignored === undefined) {
