@@ -28,21 +28,6 @@ export function skippedProofAt({ skippedLines }: Reading): Position | undefined 
   return undefined;
 }
 
-/** Matches a line that is neither blank nor a comment. */
-const CODE_LINE = /^[^\S\n]*(?!\/\/)[^\s#%].*/gm;
-
-/** Whether a text starts as a chain without a header does: a model line, and then an execution. */
-export function startsAsChain(text: string): boolean {
-  const [first, second] = text.matchAll(CODE_LINE);
-  // Most files in a folder are ruled out without parsing anything.
-  if (first === undefined || second === undefined || !/\bn\s*=/i.test(first[0])) {
-    return false;
-  }
-  const [term] = termsOf(plainNotation(second[0]));
-  const statesModel = isModelLine(first[0]) || isModelLine(plainNotation(first[0]));
-  return statesModel && term !== undefined && isExecution(term.text);
-}
-
 /** Every proof in JSON has one of these fields. */
 const JSON_BODY = /["“](?:model|theorem)["”]\s*:/;
 
