@@ -79,7 +79,8 @@ slowTest('a range of sizes gives one verdict, which claims only those sizes', as
     'accepted: a proof for each n from 3 to 6, with 21 to 78 links\n' +
       'No algorithm solves consensus in 1 round with 3 to 6 processes and up to 1 crash.\n',
   ]);
-  const { files } = JSON.parse((await run(['check', '-', '-n', '2..3', '--json'], PROOF)).stdout);
+  const words = ['check', '-', '-n', '2..3', '-r', '1', '--json'];
+  const { files } = JSON.parse((await run(words, PROOF)).stdout);
   expect(files).toMatchObject([{ verdict: 'rejected' }, { verdict: 'accepted', model: { n: 3 } }]);
 });
 
@@ -90,7 +91,7 @@ test('a range that includes Byzantine windows gives a verdict for each size', as
 });
 
 test('a range names the size for which a file cannot be read', async () => {
-  const { stdout } = await run(['check', '-', '-n', '1..2'], 'f=1\nα_j^i ~ α_{j+1}^i');
+  const { stdout } = await run(['check', '-', '-n', '1..2'], 'f=1 rounds=1\nα_j^i ~ α_{j+1}^i');
   expect(stdout).toContain(' as a chain for n=1; nothing is proven');
 });
 

@@ -124,7 +124,7 @@ test.each([
     5,
     /more rounds than crashes.*p0's input/,
   ],
-  ['-n 3 -f 2', 'α^0 ≈ α^n', 1, 'chain.not-connected', 5, /no chain connects α\^0 to α\^n/],
+  ['-n 3 -f 2 -r 2', 'α^0 ≈ α^n', 1, 'chain.not-connected', 5, /no chain connects α\^0 to α\^n/],
   ['-n 3 -f 1', 'α^0 ≈p1 α^1', 1, 'link.view-differs', 6, /p1 can distinguish/],
   ['-n 3 -f 1', 'α^0 ≈ 111 p0@1 p1@1', 1, 'execution.too-many-crashes', 16, /crash/],
   ['-n 3 -f 1', 'α^0 = α^n', 1, 'execution.not-equal', 5, /α\^n \(111\)/],
@@ -137,7 +137,7 @@ test.each([
   ['-n 3 -f 1', 'α^0 ~ … = α^0', 2, 'format.syntax', 5, /ellipsis/],
   ['-n 30 -f 28', 'α^0 ≈ α^n', 1, 'chain.too-large', 5, /takes .* links/],
   ['-n 30 -f 28 --allow-gaps', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /takes .* links/],
-  ['-n 30 -f 29 --allow-gaps', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /cannot decide/],
+  ['-n 30 -f 29 -r 29 --allow-gaps', 'α^0 ≈ α^n', 3, 'chain.too-large', 5, /cannot decide/],
 ])('with %s, %s exits with %i and %s', async (options, text, exit, code, column, words) => {
   expect(await report(options, text)).toMatchObject({
     exit,

@@ -10,6 +10,7 @@ import { readSteps } from '../../proof/read/read.js';
 import type { ReadStep, StepConsumer, Unreadable } from '../../proof/read/step.js';
 import { StepBuilder } from '../../proof/read/step-builder.js';
 import type { StepText } from '../../proof/read/step-text.js';
+import { DEFAULT_REQUIREMENTS, suppliedModel } from '../../proof/requirements/requirements.js';
 import { exampleAt } from '../../proof/statements/file-instances.js';
 import { stepsOf } from '../../proof/statements/instances.js';
 import { readStatements } from '../../proof/statements/read-statements.js';
@@ -26,6 +27,7 @@ import { runTimeSliced } from './time-slicing.js';
 /** Checks a whole chain. The links in its gaps are only counted, and `check` checks them. */
 export async function checkInput(input: Input, signal: AbortSignal): Promise<CheckedChain> {
   return checkChain(input, {
+    requirements: DEFAULT_REQUIREMENTS,
     gaps: 'decide',
     goal: DEFAULT_GOAL,
     all: true,
@@ -69,16 +71,17 @@ export async function stepsAround(
 ): Promise<LineSteps> {
   const found = new LineSteps(line + 1);
   const source = await openText(text, signal);
-  const { input, hasStatements } = await lookAhead(source, {});
+  const supplied = suppliedModel({ requirements: DEFAULT_REQUIREMENTS });
+  const { input, hasStatements } = await lookAhead(source, supplied);
   // An editor asks about the terms as they are written, and not about the members between them.
   input.reading.ellipsesAreGaps = true;
   if (!hasStatements) {
     // The fast scanner reads the lines further above, so even a long chain takes little time.
     const textFrom = found.line - MAX_LINES_ABOVE;
-    await readSteps(input, { supplied: {}, start: () => found, textFrom });
+    await readSteps(input, { supplied, start: () => found, textFrom });
     return found;
   }
-  const { header, text: statements } = await readStatements(input, {});
+  const { header, text: statements } = await readStatements(input, supplied);
   if (statements.kind === 'invalid') return found;
   const example = await runTimeSliced(exampleAt(statements, found.line), signal);
   if (example === undefined) return found;

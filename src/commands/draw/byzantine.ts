@@ -9,7 +9,7 @@ import { renderDiagnostic } from '../../report/diagnostic.js';
 import { ringFacts } from '../../report/figure-content/facts.js';
 import { hasBlanks } from '../../report/figure-content/hidden-parts.js';
 import { visible } from '../../support/text/escape.js';
-import { ringOf, windowsOf } from '../byzantine.js';
+import { judgedWindowsOf, ringOf } from '../byzantine.js';
 import { usageError } from '../framework/command-error.js';
 import { SUBJECTS } from '../framework/declare/subjects.js';
 import type { Context } from '../framework/host/context.js';
@@ -60,7 +60,7 @@ async function composeRing(
   { input, highlight, style }: DrawRequest,
 ): Promise<Composition> {
   const processes = input.processes ?? (file ? undefined : impliedProcesses(input.faulty));
-  const checked = await windowsOf(context, { ...input, processes }, file);
+  const checked = await judgedWindowsOf(context, { ...input, processes }, file);
 
   // The option itself has been rejected by now, but a suffix such as |p1 also sets a highlight.
   if (highlight !== undefined) {

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { RingSubject } from '../../explorer/subject/subject.js';
 import { statedProblem } from '../../model/problem/question.js';
 import { windowsConclusion } from '../../proof/byzantine/explain.js';
-import { ringOf, windowsOf } from '../byzantine.js';
+import { judgedWindowsOf, ringOf } from '../byzantine.js';
 import type { Context } from '../framework/host/context.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { OrByzantine } from '../model/model-of.js';
@@ -14,7 +14,7 @@ export async function ringSubject(
   options: OrByzantine<ProofPageOptions>,
   file?: InputFile,
 ): Promise<RingSubject> {
-  const checked = await windowsOf(context, options, file);
+  const checked = await judgedWindowsOf(context, options, file);
   const { proof, fault } = checked;
   const ring = ringOf(checked, file?.name, { first: options.firstProcess });
   const theorem = windowsConclusion(proof, statedProblem(options.question)).at(-1);

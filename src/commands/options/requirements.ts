@@ -1,7 +1,7 @@
 import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
+import { defaultRounds } from '../../model/failures/whole-bound.js';
 import { readExecution } from '../../proof/read/execution.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
@@ -57,14 +57,15 @@ export function requirementsFrom(
 export function modelRequirements(
   options: QuestionOptions & StatedModel & WholeBoundOption,
 ): ChainRequirements {
-  const leavesRoundsOpen = options.isWholeBound && options.rounds === undefined;
-  const model = requiredModel(options, { leavesRoundsOpen });
+  const leavesRoundsOpen = !options.asksForPart && options.rounds === undefined;
+  const problem = requiredProblem(options);
+  const model = requiredModel(options, { leavesRoundsOpen, problem });
   // By itself, -r accepts a file's rounds. In `verify` it accepts nothing, so it states a question.
   const asksOnlyRounds = !options.isWholeBound && Object.keys(model ?? {}).join() === 'rounds';
   return {
     model,
     ...(asksOnlyRounds && { asksOnlyRounds }),
-    problem: requiredProblem(options),
+    problem,
     origins: originsOf(options),
     allowsFewerRounds: true,
     ...(options.processes !== undefined && { replacesN: true }),
@@ -76,12 +77,13 @@ export function modelRequirements(
 /** The required fields of the model. `rounds` defaults to f if f is given. */
 function requiredModel(
   options: StatedModel,
-  { leavesRoundsOpen }: Pick<ChainRequirements, 'leavesRoundsOpen'>,
+  { leavesRoundsOpen, problem }: Pick<ChainRequirements, 'leavesRoundsOpen' | 'problem'>,
 ): Partial<Model> | undefined {
   const { processes: n, faulty: f, rounds = f, failures, values } = options;
   if (n !== undefined && f !== undefined) {
     const model = modelOf({ ...options, processes: n, faulty: f });
-    return leavesRoundsOpen ? { ...model, rounds: wholeBoundRounds(model) } : model;
+    const question = { ...model, ...(problem && { problem }) };
+    return leavesRoundsOpen ? { ...model, rounds: defaultRounds(question) } : model;
   }
   const given = Object.entries({ n, f, rounds, failures, values }).filter(
     ([, value]) => value !== undefined,

@@ -2,7 +2,7 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
 import { modelFault } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
+import { defaultRounds } from '../../model/failures/whole-bound.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
 import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/explain.js';
 import { lemmasEvidence } from '../../proof/lemmas/evidence.js';
@@ -62,7 +62,7 @@ export interface ProofModelOptions extends WholeBoundOption {
 /** The model given by the options, or else the one that the proof declares. It may be invalid. */
 export function requestedModel(
   written: Model | undefined,
-  { processes, faulty, rounds, isWholeBound }: ProofModelOptions,
+  { processes, faulty, rounds, asksForPart }: ProofModelOptions,
 ): Model | undefined {
   const f = faulty ?? written?.f;
   const n = processes ?? written?.n ?? impliedProcesses(f);
@@ -71,12 +71,12 @@ export function requestedModel(
   }
 
   const usual = { n, f, rounds: f };
-  const defaultRounds = isWholeBound ? wholeBoundRounds(usual) : f;
+  const impliedRounds = asksForPart ? f : defaultRounds(usual);
 
   // As for a chain, -f also asks for its rounds, so that a file cannot choose an easier question.
-  const hasOtherSize = faulty !== undefined || (isWholeBound && processes !== undefined);
+  const hasOtherSize = faulty !== undefined || (!asksForPart && processes !== undefined);
   const writtenRounds = hasOtherSize ? undefined : written?.rounds;
-  return { n, f, rounds: rounds ?? writtenRounds ?? defaultRounds };
+  return { n, f, rounds: rounds ?? writtenRounds ?? impliedRounds };
 }
 
 /**
@@ -100,12 +100,13 @@ export async function proofModel(
     throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, model));
   }
 
-  const { f, rounds } = model;
+  const { n, f, rounds } = model;
   const hasUnusualRounds = written && written.rounds !== written.f;
   const mayKeepRounds = options.rounds === undefined && !options.isWholeBound;
   if (hasUnusualRounds && written.rounds !== rounds && mayKeepRounds) {
+    const option = options.faulty === undefined ? `-n ${n}` : `-f ${f}`;
     await context.note(
-      `note: the proof states rounds=${written.rounds}, but -f ${f} selects rounds=${f}\n` +
+      `note: the proof states rounds=${written.rounds}, but ${option} selects rounds=${rounds}\n` +
         `  hint: add -r ${written.rounds} to keep the proof's rounds\n`,
     );
   }

@@ -10,7 +10,7 @@ import { explainExecutionFault } from '../../model/notation/explain-execution.js
 import { textReader } from '../../proof/read/plain-chain.js';
 import type { ChainHeader, StepConsumer, Unreadable } from '../../proof/read/step.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
-import { suppliedModel } from '../../proof/requirements/requirements.js';
+import { DEFAULT_REQUIREMENTS, suppliedModel } from '../../proof/requirements/requirements.js';
 import type { Step } from '../../similarity/chain/chain.js';
 import { bytesOf } from '../../support/input/bytes.js';
 import type { Position } from '../../support/input/diagnostic.js';
@@ -41,7 +41,7 @@ export interface DraftStep extends Step {
 /** Undefined if the model is unknown. */
 export function readDraft(
   text: string,
-  { requirements = {}, first = 0 }: ChainOptions,
+  { requirements = DEFAULT_REQUIREMENTS, first = 0 }: ChainOptions,
 ): Draft | undefined {
   const steps: DraftStep[] = [];
   let hasStatements = false;

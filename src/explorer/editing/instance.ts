@@ -1,6 +1,6 @@
 import type { Board } from '../../draw/board/board.js';
 import { executionFault } from '../../model/failures/execution-fault.js';
-import { suppliedModel } from '../../proof/requirements/requirements.js';
+import { DEFAULT_REQUIREMENTS, suppliedModel } from '../../proof/requirements/requirements.js';
 import { stepShownFor } from '../../proof/statements/examples.js';
 import { readStatements } from '../../proof/statements/read-statements.js';
 import { statementLines } from '../../report/chain/statements.js';
@@ -26,7 +26,7 @@ export async function instanceAt(
   options: ChainOptions,
   at: Position,
 ): Promise<ShownInstance | undefined> {
-  const { requirements = {} } = options;
+  const { requirements = DEFAULT_REQUIREMENTS } = options;
   const input = await openInput(source, new Reading(false, options.first));
   const { text } = await readStatements(input, suppliedModel({ requirements }));
   if (text.kind === 'invalid') return undefined;

@@ -1,5 +1,5 @@
 import { type Model, modelFault } from '../../kernel/model/model.js';
-import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
+import { defaultRounds } from '../../model/failures/whole-bound.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { once } from '../../support/collections/lazy.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
@@ -251,7 +251,7 @@ function standingOf({ status }: CheckedChain): number {
 /** The options that check a text in a model with another number of processes than its own. */
 export function optionsFor(options: ChainCheckOptions, model: Model): ChainCheckOptions {
   const { requirements = {} } = options;
-  const rounds = requirements.leavesRoundsOpen && { rounds: wholeBoundRounds(model) };
+  const rounds = requirements.leavesRoundsOpen && { rounds: defaultRounds(model) };
   const required = requirements.model && { ...requirements.model, n: model.n, ...rounds };
   // The required ends are executions of the other size.
   const resized = { ...requirements, model: required, from: undefined, to: undefined };

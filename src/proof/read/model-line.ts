@@ -4,9 +4,9 @@ import {
   type Model,
   modelFault,
 } from '../../kernel/model/model.js';
-import { wholeBoundRounds } from '../../model/failures/whole-bound.js';
+import { defaultRounds } from '../../model/failures/whole-bound.js';
 import { chainProblem, type Validity } from '../../model/problem/problem.js';
-import { isPlainConsensus, questionOf, statedProblem } from '../../model/problem/question.js';
+import { questionOf, statedProblem } from '../../model/problem/question.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 
@@ -70,14 +70,13 @@ export function isPartial(line: ModelLine): boolean {
 export function chainModel(line: ModelLine, supplied: SuppliedModel): Model {
   const stated = { ...modelOfLine(line, isPartial(line) ? supplied : {}), ...problemOfLine(line) };
   const model = withSuppliedN(stated, supplied);
+  if (line.word('rounds') !== undefined || modelFault(model)) {
+    return model;
+  }
 
-  // For a problem such as atomic commit, f rounds may be provable although the bound has fewer.
-  const { problem } = withDefaultProblem(model, supplied);
-  const isConsensus = problem === undefined || isPlainConsensus(problem);
-  const usesBound = supplied.defaultsToWholeBound && line.word('rounds') === undefined;
-  return usesBound && isConsensus && !modelFault(model)
-    ? { ...model, rounds: wholeBoundRounds(model) }
-    : model;
+  // A caller that requires just the rounds of the whole bound asks for that bound too.
+  const rounds = defaultRounds(withDefaultProblem(model, supplied));
+  return supplied.defaultsToWholeBound || supplied.rounds === rounds ? { ...model, rounds } : model;
 }
 
 function withSuppliedN(model: Model, supplied: SuppliedModel): Model {

@@ -72,6 +72,9 @@ export interface ChainRequirements {
   readonly lastMessages?: Execution | undefined;
 }
 
+/** What `check` requires of a file if the user states nothing. @internal */
+export const DEFAULT_REQUIREMENTS: ChainRequirements = { leavesRoundsOpen: true };
+
 /** Whether a chain is meant to prove the bound, because the user has not asked for less. */
 export function asksForBound({ claim, from, to }: ChainRequirements): boolean {
   return claim !== 'similar' && !(from && to);
@@ -139,7 +142,10 @@ export function suppliedModel({ requirements = {}, processes }: ChainRequest): S
   const n = processes ?? (requirements.replacesN ? size.n : undefined);
   const override = n !== undefined && { n, overridesN: true };
   const defaultProblem = requirements.problem ?? stated;
-  const wholeBound = requirements.leavesRoundsOpen && { defaultsToWholeBound: true };
+  const claimsWholeBound = requirements.claim === 'bound' && size.rounds === undefined;
+  const wholeBound = (requirements.leavesRoundsOpen || claimsWholeBound) && {
+    defaultsToWholeBound: true,
+  };
   return { ...size, ...(problem && { problem }), ...override, defaultProblem, ...wholeBound };
 }
 

@@ -8,8 +8,8 @@ const generated = async (options: string) => (await sameview(`generate ${options
 
 describe('the rounds of a proof with lemmas', () => {
   test.each([
-    { stated: 3, options: '-n 4', rounds: 3, verdict: 'rejected', isNoted: false },
-    { stated: 1, options: '-n 6', rounds: 1, verdict: 'unfinished', isNoted: false },
+    { stated: 3, options: '-n 4', rounds: 2, verdict: 'accepted', isNoted: true },
+    { stated: 1, options: '-n 6', rounds: 2, verdict: 'accepted', isNoted: true },
     { stated: 2, options: '-f 3', rounds: 3, verdict: 'accepted', isNoted: false },
     { stated: 1, options: '-f 2', rounds: 2, verdict: 'accepted', isNoted: true },
     { stated: 3, options: '-f 3 -r 1', rounds: 1, verdict: 'accepted', isNoted: false },

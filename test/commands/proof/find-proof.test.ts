@@ -19,7 +19,7 @@ test.each([
   '-n 3 -f 1 --failures byzantine',
 ])('a redirected proof for %s is checked, and not replaced by a generated one', async (options) => {
   const stdin = await generated(options);
-  const line = `check ${options.slice(0, 9)}`;
+  const line = `check ${options.replace(/ --format .*/, '')}`;
   const named = await sameview(`${line} -`, { stdin });
   expect(named.exit).toBe(0);
   expect(await sameview(line, redirected(stdin))).toEqual(named);
