@@ -88,3 +88,12 @@ export function* repeat<T>(advance: () => T | undefined, done: () => number): Wo
     yield done();
   }
 }
+
+/**
+ * Returns the seconds that have passed since a result of `Date.now`. Loading `performance` for a
+ * finer clock would slow down every start.
+ */
+export function secondsSince(start: number): number {
+  // The system's clock may have been set back.
+  return Math.max(0, Date.now() - start) / 1000;
+}

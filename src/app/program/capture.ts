@@ -69,8 +69,15 @@ export async function capture(
     get data() {
       return data();
     },
-    findings: responses.flatMap((it) => it.answer.findings ?? []),
+    findings: responses.flatMap((it) => it.answer.findings ?? []).map(withoutTime),
     ...(warnings.length > 0 && { warnings }),
     notes: responses.flatMap((it) => it.notes),
   };
+}
+
+/** The same command line gives the same findings, however long it takes. */
+function withoutTime(finding: Finding): Finding {
+  // A spread would drop `score`, which is not enumerable.
+  const { seconds: _, ...properties } = Object.getOwnPropertyDescriptors(finding);
+  return Object.defineProperties({}, properties) as Finding;
 }

@@ -14,15 +14,25 @@ export interface ProgramContext extends Context {
   readonly printer: Printer;
   /** Hands over the options' rules, once the command line has been parsed. */
   readonly setOptionRules: (rules: OptionRules) => void;
+  /** Set once the command line has been parsed. */
+  running?: RunningCommand;
   /** How each input has been read so far, in the order in which they were opened. */
   readonly readings: readonly { readonly source: string; readonly reading: Reading }[];
+}
+
+/** What a report needs to name an error as it would name the command's verdict. */
+export interface RunningCommand {
+  /** For example, "recover line". */
+  readonly name: string;
+  /** The path among its arguments, if there is just one. */
+  readonly input: string | undefined;
 }
 
 /** Returns the part of the host that commands can use. It has no output streams. */
 export function contextOf(host: CommandHost, argv: readonly string[] = []): ProgramContext {
   const { stdout: _, stderr: __, ...system } = host;
   const sources = new Sources(host.files);
-  const printer = { host, sources, unbreakable: argv };
+  const printer = { host, sources, unbreakable: argv, startedAt: Date.now() };
   const readings: ProgramContext['readings'][number][] = [];
   let optionRules = new OptionRules([]);
 

@@ -34,12 +34,17 @@ export interface ParsedAction {
  */
 export async function runAction(context: ProgramContext, action: ParsedAction): Promise<Answers> {
   const { command, result } = action;
+  const paths = pathsOf(command);
+  const inputs = paths.filter(({ name }) => !name.startsWith('--'));
+  const input = inputs.length === 1 ? inputs[0]?.value : undefined;
+  context.running = { name: nameOf(command), input };
+
   context.setOptionRules(await checkOptions(command, context.files));
   await checkExtension(context, command);
 
   const reply = await action.run();
   const attachments = attachmentsOf(reply).map((attached) => commandAnswer(command, attached));
-  const main = { ...commandAnswer(command, reply), result, paths: pathsOf(command) };
+  const main = { ...commandAnswer(command, reply), result, paths };
 
   for (const note of await ignoredOptionNotes(command, [...attachments, main])) {
     await context.note(note);

@@ -1,4 +1,4 @@
-import { type Answer, combineAnswers, listedAnswers } from '../../report/answer.js';
+import { type Answer, combineAnswers, listedAnswers, timed } from '../../report/answer.js';
 import { GENERATED } from '../../report/chain/check-answer.js';
 import type { Context } from '../framework/host/context.js';
 import type { OrByzantine } from '../model/model-of.js';
@@ -87,10 +87,11 @@ async function checkEach(
     return [{ ...answer, reports: [answer.data], judgements: [answer.judgement] }];
   }
 
-  const check = async (path: string | undefined): Promise<CheckedProofs> => {
-    const proof = await findProof(context, 'check', path, requirement, paths);
-    return checkProof(context, proof, request);
-  };
+  const check = (path: string | undefined): Promise<CheckedProofs> =>
+    timed(async () => {
+      const proof = await findProof(context, 'check', path, requirement, paths);
+      return checkProof(context, proof, request);
+    });
   const task = { doing: 'checked', unit: 'files' };
   return isGiven ? attemptEach(context, task, paths, check) : [await check(undefined)];
 }

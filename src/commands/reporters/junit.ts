@@ -1,81 +1,128 @@
 import type { Finding, Report } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
-import { type Notice, type Warning, warningsText } from '../../report/warning.js';
+import { type Warning, warningsText } from '../../report/warning.js';
 import { groupBy } from '../../support/collections/groups.js';
+import { itemAt } from '../../support/collections/item-at.js';
 import { fixLines } from '../../support/input/fix.js';
 import { escapeXml } from '../../support/text/escape.js';
 
+/** One `testcase` element. */
+interface TestCase {
+  readonly name: string;
+  readonly seconds: number;
+  /** Its `failure`, `skipped` or `system-out` element. */
+  readonly result: string;
+}
+
 /**
- * The findings as a JUnit test suite, with one test case each. A notice is a skipped test, and so
+ * The findings as a JUnit test suite. A CI system follows a test from run to run by its name, so a
+ * test is whatever was checked, however many errors that has. A notice is a skipped test, and so
  * is a skipped file that contains a proof, because GitLab does not show a suite's output.
  */
 export function junit(report: Report): string {
-  const { command, findings, warnings = [], notices = [], skippedProofs = [], remark } = report;
-  const failures = findings.filter((it) => 'diagnostic' in it).length;
-  const skipped = notices.length + skippedProofs.length;
-  const tests = [
-    ...findings,
-    ...notices.map((notice) => ({ source: notice.source, diagnostic: notice })),
-    ...skippedProofs.map(({ source, message }) => ({ source, conclusion: message })),
-  ];
-  const counts = `tests="${tests.length}" failures="${failures}" errors="0"`;
-  // Jenkins' schema allows `skipped` on a suite, but not on the root.
-  const suiteCounts = skipped > 0 ? `${counts} skipped="${skipped}"` : counts;
-  const names = testNames(tests);
+  const { command, findings, warnings = [], remark, seconds = 0 } = report;
+  const findingsByTest = groupBy(findings, ({ source, name = source }) => name);
 
   // Most viewers show only the output of a test case, so a warning goes there if it has one.
-  const passed = new Set(findings.filter((it) => 'conclusion' in it).map((it) => it.source));
-  const bySource = groupBy(warnings, (it) => (passed.has(it.source) ? it.source : undefined));
-  const others = bySource.get(undefined) ?? [];
+  const passedTests = [...findingsByTest.values()].filter((group) => !group.some(isError));
+  const passedSources = new Set(passedTests.flat().map(({ source }) => source));
+  const warningsBySource = groupBy(warnings, ({ source }) =>
+    passedSources.has(source) ? source : undefined,
+  );
+  const otherWarnings = warningsBySource.get(undefined) ?? [];
   const remarks = remark === undefined ? [] : [remark];
-  const results = [
-    ...findings.map((finding) => resultOf(finding, bySource.get(finding.source))),
-    ...notices.map(noticeResult),
-    ...skippedProofs.map(({ source, message }) => skippedResult(message, `${source}: ${message}`)),
-  ];
+  const hasOutput = remarks.length + otherWarnings.length > 0;
+
+  const checked = Array.from(findingsByTest, ([name, group]): TestCase => {
+    const { source, seconds: measured } = itemAt(group, 0);
+    return {
+      name,
+      seconds: measured ?? (findingsByTest.size === 1 ? seconds : 0),
+      result: resultOf(group, warningsBySource.get(source)),
+    };
+  });
+  const skipped = skippedTests(report, findingsByTest.keys());
+  const tests = [...checked, ...skipped];
+
+  const failures = checked.length - passedTests.length;
+  const totals = `tests="${tests.length}" failures="${failures}" errors="0" ${timeOf(seconds)}`;
+  // Jenkins' schema allows `skipped` on a suite, but not on the root.
+  const suiteTotals = skipped.length > 0 ? `${totals} skipped="${skipped.length}"` : totals;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="sameview" ${counts}>`,
-    `  <testsuite name="${command}" ${suiteCounts}>`,
-    ...results.flatMap((result, i) => testCase(command, names[i]!, result)),
-    ...(remarks.length + others.length > 0 ? [`    ${outputOf(remarks, others)}`] : []),
+    `<testsuites name="sameview" ${totals}>`,
+    `  <testsuite name="${command}" ${suiteTotals}>`,
+    ...tests.flatMap((test) => testCaseLines(command, test)),
+    ...(hasOutput ? [`    ${outputOf(remarks, otherWarnings)}`] : []),
     '  </testsuite>',
     '</testsuites>',
     '',
   ].join('\n');
 }
 
-/**
- * GitLab keeps only the first of several tests with one name. So findings that share a name get
- * their error's code and position, and then a number if they still share it.
- */
-function testNames(findings: readonly Finding[]): readonly string[] {
-  const plainName = ({ source, name = source }: Finding): string => name;
-  const namesakes = groupBy(findings, plainName);
-  const taken = new Set<string>();
-  return findings.map((finding) => {
-    const plain = plainName(finding);
-    const name = namesakes.get(plain)!.length > 1 ? plain + errorSuffix(finding) : plain;
-    let unique = name;
-    for (let copy = 2; taken.has(unique); copy++) unique = `${name} #${copy}`;
-    taken.add(unique);
-    return unique;
-  });
+type ErrorFinding = Extract<Finding, { readonly diagnostic: unknown }>;
+
+function isError(finding: Finding): finding is ErrorFinding {
+  return 'diagnostic' in finding;
 }
 
-function errorSuffix(finding: Finding): string {
-  if ('conclusion' in finding) return '';
-  const { code, at } = finding.diagnostic;
-  return at ? `: ${code} at ${at.line}:${at.column}` : `: ${code}`;
-}
+/** GitLab keeps only the first of several tests with one name, so a later one gets a number. */
+function skippedTests(
+  { notices = [], skippedProofs = [] }: Report,
+  checkedNames: Iterable<string>,
+): readonly TestCase[] {
+  const takenNames = new Set(checkedNames);
+  const skippedTest = (source: string, message: string, details: string): TestCase => {
+    let name = source;
+    for (let copy = 2; takenNames.has(name); copy++) {
+      name = `${source} #${copy}`;
+    }
+    takenNames.add(name);
 
-function testCase(command: string, name: string, result: string): readonly string[] {
+    const result = `<skipped message="${escapeXml(message)}">${escapeLines(details)}</skipped>`;
+    return { name, seconds: 0, result };
+  };
+
   return [
-    `    <testcase classname="sameview.${command}" name="${escapeXml(name)}">`,
+    ...notices.map((notice) =>
+      skippedTest(notice.source, notice.message, renderDiagnostic(notice, notice.source, PLAIN)),
+    ),
+    ...skippedProofs.map(({ source, message }) =>
+      skippedTest(source, message, `${source}: ${message}`),
+    ),
+  ];
+}
+
+function testCaseLines(command: string, { name, seconds, result }: TestCase): readonly string[] {
+  return [
+    `    <testcase classname="sameview.${command}" name="${escapeXml(name)}" ${timeOf(seconds)}>`,
     `      ${result}`,
     '    </testcase>',
   ];
+}
+
+function timeOf(seconds: number): string {
+  return `time="${seconds.toFixed(3)}"`;
+}
+
+/** A test has one failure, which has the attributes of its first error and lists all of them. */
+function resultOf(findings: readonly Finding[], warnings: readonly Warning[] = []): string {
+  const errors = findings.filter(isError);
+  const [first] = errors;
+  if (first === undefined) {
+    const conclusions = findings.flatMap((finding) => (isError(finding) ? [] : finding.conclusion));
+    return outputOf(conclusions, warnings);
+  }
+
+  // GitLab shows only the body, so that repeats the message.
+  const lines = errors.flatMap(({ source, diagnostic: { fix, ...error } }) => [
+    ...renderDiagnostic(error, source, PLAIN).split('\n'),
+    ...fixLines(fix),
+  ]);
+  const { code, message } = first.diagnostic;
+  const attributes = `type="${code}" message="${escapeXml(message)}"`;
+  return `<failure ${attributes}>${lines.map(escapeXml).join('\n')}</failure>`;
 }
 
 function outputOf(lines: readonly string[], warnings: readonly Warning[]): string {
@@ -83,21 +130,6 @@ function outputOf(lines: readonly string[], warnings: readonly Warning[]): strin
   return `<system-out>${all.map(escapeXml).join('\n')}</system-out>`;
 }
 
-function noticeResult(notice: Notice): string {
-  return skippedResult(notice.message, renderDiagnostic(notice, notice.source, PLAIN));
-}
-
-function skippedResult(message: string, details: string): string {
-  const body = details.split('\n').map(escapeXml).join('\n');
-  return `<skipped message="${escapeXml(message)}">${body}</skipped>`;
-}
-
-function resultOf(finding: Finding, warnings: readonly Warning[] = []): string {
-  if ('conclusion' in finding) return outputOf([finding.conclusion], warnings);
-  const { diagnostic, source } = finding;
-  // GitLab shows only the body, so that repeats the message.
-  const { fix, ...error } = diagnostic;
-  const lines = [...renderDiagnostic(error, source, PLAIN).split('\n'), ...fixLines(fix)];
-  const attributes = `type="${diagnostic.code}" message="${escapeXml(diagnostic.message)}"`;
-  return `<failure ${attributes}>${lines.map(escapeXml).join('\n')}</failure>`;
+function escapeLines(text: string): string {
+  return text.split('\n').map(escapeXml).join('\n');
 }

@@ -14,14 +14,16 @@ export type VerifyOptions = ParsedOptions<typeof VERIFY_OPTIONS> & QuestionOptio
 /**
  * Verifies one proof, for the command and for the library.
  * @param path undefined only for a chain that a program has from `generate`, which is built again
+ * @param operands all inputs of the command, so that chains in quotes get different names
  * @throws CommandError
  */
 export async function verifyProof(
   context: Context,
   path: string | undefined,
   request: CheckRequest,
+  operands: readonly string[] = [],
 ): Promise<CheckedProofs> {
-  const proof = await findProof(context, 'check', path, request.requirement);
+  const proof = await findProof(context, 'check', path, request.requirement, operands);
   const checked = await checkProof(context, proof, request);
   const answer = proof.file ? await withDirectivesExplained(context, proof.file, checked) : checked;
   return { ...answer, reports: checked.reports, judgements: checked.judgements };

@@ -1,4 +1,4 @@
-import type { Answer } from '../../report/answer.js';
+import { type Answer, timed } from '../../report/answer.js';
 import { verifyAnswer } from '../../report/chain/verify-answer.js';
 import { optionNamed } from '../../support/input/command-aliases.js';
 import { attemptEach, errorVerdict, isInputError } from '../check/inputs/input-errors.js';
@@ -28,7 +28,7 @@ export async function verifyProofs(
   const inputs = await listInputs(context, operands, { suggestsScenarios: false });
   const task = { doing: 'checked', unit: 'files' };
   const attempts = await attemptEach(context, task, inputs.paths, (path) =>
-    verifyProof(context, path, request),
+    timed(() => verifyProof(context, path, request, inputs.paths)),
   );
 
   const proofs = attempts.map((attempt) =>

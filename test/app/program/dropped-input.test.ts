@@ -94,7 +94,7 @@ describe('a note names what has no effect, and the result stays the same', () =>
 
   test.each([
     ['check -f 1', '-n 3', '-n 03', /^$/],
-    ['check -n 3 -f 1', '--json', '--reporter junit', /--json has no effect with --reporter junit/],
+    ['check -n 3 -f 1', '--json', '--reporter sarif', /--json has no effect with --reporter sarif/],
     ['check -n 3 -f 1', '--reporter human', '--json', /--reporter has no effect with --json/],
     ['check -n 3 -f 1', '--json', '--reporter json', /^$/],
     [sheet, '--points 10,2 --partial', '--first 0', /--points and --partial have no effect/],

@@ -2,7 +2,7 @@ import { type Answer, listedAnswers } from '../../../report/answer.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { groupBy } from '../../../support/collections/groups.js';
 import { itemAt } from '../../../support/collections/item-at.js';
-import type { TaskDescription } from '../../../support/work.js';
+import { secondsSince, type TaskDescription } from '../../../support/work.js';
 import { CommandError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
 import { performEach } from '../../framework/host/perform.js';
@@ -14,6 +14,8 @@ import { failedAnswer } from '../../framework/output/failed-answer.js';
 export interface InputError {
   readonly source: string;
   readonly error: CommandError;
+  /** How long the attempt to check it has taken. */
+  readonly seconds?: number;
 }
 
 /** Processes each path in turn. An error, such as a missing file, does not stop the others. */
@@ -24,6 +26,7 @@ export function attemptEach<Result>(
   resultOf: (path: string) => Promise<Result>,
 ): Promise<readonly (Result | InputError)[]> {
   return performEach(context, task, paths, async (path): Promise<Result | InputError> => {
+    const start = Date.now();
     try {
       return await resultOf(path);
     } catch (error) {
@@ -34,7 +37,7 @@ export function attemptEach<Result>(
         context.addSource(error.source, error.text);
       }
       const explained = await withScenariosHint(error, context);
-      return { source: sourceName(path), error: explained ?? error };
+      return { source: sourceName(path), error: explained ?? error, seconds: secondsSince(start) };
     }
   });
 }
@@ -58,7 +61,7 @@ export function distinctErrors(
 }
 
 /** Returns an error as the verdict on its file, which is how `verify` reports it. */
-export function errorVerdict({ source, error }: InputError): Answer {
+export function errorVerdict({ source, error, seconds }: InputError): Answer {
   const { diagnostic, source: place = source } = error;
   const { outcome } = failedAnswer('verify', error);
   return {
@@ -71,7 +74,7 @@ export function errorVerdict({ source, error }: InputError): Answer {
       file: source,
       diagnostics: [diagnostic],
     },
-    findings: [{ source: place, diagnostic }],
+    findings: [{ source: place, diagnostic, seconds }],
   };
 }
 

@@ -181,9 +181,9 @@ test.each(['check', 'verify'])(
     write('answer.md', `My answer:\n${PROOF}`);
     write('README.md', 'Proofs');
     const { stdout } = await sameview([command, folder, '--reporter', 'junit']);
-    expect(stdout).toContain('<testsuites name="sameview" tests="2" failures="0" errors="0">');
+    expect(stdout).toContain('<testsuites name="sameview" tests="2" failures="0" errors="0" ');
     expect(stdout).toMatch(/<testsuite .* skipped="1">/);
-    expect(stdout).toMatch(/<testcase .*answer\.md">\s*<skipped /);
+    expect(stdout).toMatch(/<testcase .*answer\.md" time="0.000">\s*<skipped /);
   },
 );
 
@@ -206,7 +206,8 @@ test.each(Object.entries(WITHOUT_NOTICE))(
     const after = await sameview(words);
 
     expect([after.exit, after.stdout]).toEqual([0, expect.stringContaining('notes.txt')]);
-    expect(withoutNotice(after.stdout)).toBe(withoutNotice(before.stdout));
+    const resultOf = (report: string) => withoutNotice(report).replace(/ time="[\d.]+"/g, '');
+    expect(resultOf(after.stdout)).toBe(resultOf(before.stdout));
   },
 );
 
@@ -255,4 +256,15 @@ test.each([
   const { exit, stderr } = await sameview(`verify ${options}`);
   expect([exit, stderr]).toEqual([2, expect.stringContaining(`"sameview ${suggestion}"`)]);
   expect(stderr).toContain(`"sameview verify FILE ${options}"`);
+});
+
+test('a chain without a header is checked, and a document that quotes it is named', async () => {
+  const chain = 'n=3 f=1\n000  # the start\n~p2 000 p0@1-p2\n';
+  write('proofs/a.chain', PROOF);
+  write('proofs/b.txt', chain);
+  write('proofs/README.md', `# Example\n\n~~~\n${chain}~~~\n`);
+
+  const { exit, files, unchecked } = await report('verify', join(folder, 'proofs'));
+  expect([exit, namesIn(files)]).toEqual([1, ['a.chain', 'b.txt']]);
+  expect(unchecked).toMatchObject([{ reason: 'quotation' }]);
 });

@@ -98,8 +98,8 @@ slowTest('one command writes both a valid CSV of grades and a valid JUnit report
     ),
   );
   expect(cases).toHaveLength(30);
-  const path = (name: string) => `${join(CLASS, 'handed-in')}/${name}.chain`;
-  expect(failures).toEqual(Object.entries(WRONG).map(([name, code]) => [path(name), code]));
+  const testName = (path: string) => path.replace('/', ': ');
+  expect(failures).toEqual(Object.entries(WRONG).map(([name, code]) => [testName(name), code]));
 });
 
 test('a zip archive is graded like the folder', async () => {
