@@ -357,7 +357,7 @@ describe('check --resume', () => {
     const resume = () => sameview(`check -n 4 -f 2 --shard 1/2 --result ${at('1.json')} --resume`);
     writeFileSync(at('1.json'), whole.slice(0, 100));
     expect((await resume()).stderr).toMatch(
-      /1\.json:\d+:\d+: format\.syntax: .*\nChecking the shard from the start\.\n$/,
+      /1\.json:\d+:\d+: format\.syntax: .*\n.*hint: .*\nChecking the shard from the start\.\n$/,
     );
     expect(textOf('1.json')).toBe(whole);
     writeFileSync(at('1.json'), whole.replace('"links": "74"', '"links": "75"'));

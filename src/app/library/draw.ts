@@ -54,5 +54,7 @@ function executionsInput(
 ): CommandInput {
   if (executions.length === 0) throw usageError('the list of executions is empty');
   const operands = executions.map((it) => textOf(it, options.first ?? 0));
-  return { operands, text: [], options: ownOptions('draw', options) };
+  // Shared options may have a strategy, which is only meant for `generate`.
+  const { strategy: _, ...others } = ownOptions('draw', options);
+  return { operands, text: [], options: others };
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution, Model } from '../../../../src/kernel/index.js';
 import { DIFFICULTIES } from '../../../../src/topics/teaching/exercise.js';
-import { DEFAULT_EXERCISES, SUBJECTS } from '../../../../src/topics/teaching/exercise-types.js';
+import { DEFAULT_EXERCISES, EXERCISE_NAMES, SUBJECTS } from '../../../../src/topics/teaching/exercise-types.js';
 import { executionsBetween } from '../../../../src/topics/teaching/exercises/executions-between.js';
 import { draws, law, slowTest } from '../../../law.js';
 import { isCorrect, isDelivered, Names, viewsOf } from '../../../oracle/views.js';
@@ -70,7 +70,8 @@ test('no single execution connects the ends', () => {
 });
 
 test('no subject and no default includes it, so handed-out worksheets stay the same', () => {
-  expect([...Object.values(SUBJECTS).flat(), ...DEFAULT_EXERCISES]).not.toContain('detour');
+  const included = [...Object.values(SUBJECTS).flat(), ...DEFAULT_EXERCISES];
+  expect(EXERCISE_NAMES.filter((name) => !included.includes(name))).toEqual(['detour']);
 });
 
 test.each([
