@@ -21,6 +21,12 @@ export interface Files {
    * requested.
    */
   read(path: string, reusesBuffer?: boolean): Chunks;
+  /**
+   * Returns a small regular file at once, for a search among very many. The bytes are valid only
+   * until the next call. Returns undefined if the file is large or unreadable, so that `read` must
+   * do it.
+   */
+  peek?(path: string): Uint8Array | undefined;
   readWhole(path: string): Promise<Uint8Array>;
   /** The file appears only after `produce` has written all of it. */
   write(path: string, produce: (sink: Sink) => Promise<void>, access?: Access): Promise<void>;

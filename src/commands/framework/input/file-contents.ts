@@ -1,4 +1,4 @@
-import { encodingOf } from '../../../support/input/encoding/encoding.js';
+import { type Encoding, encodingOf } from '../../../support/input/encoding/encoding.js';
 import type { Chunks } from '../../../support/input/input.js';
 import {
   type Declaration,
@@ -38,8 +38,7 @@ export async function scanContents(chunks: Chunks, depth: SearchDepth): Promise<
     const start = new Uint8Array(depth === 'start' ? first.subarray(0, START_BYTES) : first);
     const encoding = encodingOf(start);
     const decoder = new TextDecoder(encoding);
-    const searchable = encoding === 'utf-8' ? withoutSingleNuls : (chunk: Uint8Array) => chunk;
-    const searchableStart = searchable(start);
+    const searchableStart = searchable(start, encoding);
     const startText = decoder.decode(searchableStart);
     const hasNul = searchableStart.length < start.length || startText.includes('\0');
     let hasJsonProof = indexOfJsonProof(startText) >= 0;
@@ -49,7 +48,7 @@ export async function scanContents(chunks: Chunks, depth: SearchDepth): Promise<
       yield searchableStart;
       let text = startText;
       for (; next && !next.done; next = await reader.next()) {
-        const chunk = searchable(next.value);
+        const chunk = searchable(next.value, encoding);
         text = text.slice(-OVERLAP) + decoder.decode(chunk);
         hasJsonProof ||= indexOfJsonProof(text) >= 0;
         yield chunk;
@@ -64,6 +63,32 @@ export async function scanContents(chunks: Chunks, depth: SearchDepth): Promise<
   } finally {
     await reader.return?.();
   }
+}
+
+const UTF_8 = new TextDecoder();
+
+/**
+ * Does the work of `scanContents` at once for a whole file that cannot declare a format, as most
+ * files cannot. Returns undefined for any other file.
+ */
+export function scanPlainContents(bytes: Uint8Array): FileContents | undefined {
+  if (encodingOf(bytes) !== 'utf-8') {
+    return undefined;
+  }
+
+  const searchableBytes = withoutSingleNuls(bytes);
+  const startText = UTF_8.decode(searchableBytes);
+  // A text with as many characters as bytes has no look-alikes.
+  const isAscii = startText.length === searchableBytes.length;
+  if (mayDeclareFormat(startText, isAscii)) {
+    return undefined;
+  }
+  const hasNul = searchableBytes.length < bytes.length;
+  return { start: bytes, startText, hasNul, declaration: undefined, hasJsonProof: false };
+}
+
+function searchable(bytes: Uint8Array, encoding: Encoding): Uint8Array {
+  return encoding === 'utf-8' ? withoutSingleNuls(bytes) : bytes;
 }
 
 /**

@@ -1,10 +1,16 @@
 import { basename, dirname, join } from 'node:path';
 import type { SkippedFile } from '../../../report/skipped-files.js';
 import { hasExpectationAtTop, PROOF_FILE } from '../../../scenario/proof-comments.js';
+import type { AsyncWork } from '../../../support/work.js';
 import type { Context } from '../host/context.js';
 import { type Files, ignoreSystemError } from '../host/files.js';
-import { performEach } from '../host/perform.js';
-import { type SearchDepth, scanContents } from './file-contents.js';
+import { perform } from '../host/perform.js';
+import {
+  type FileContents,
+  type SearchDepth,
+  scanContents,
+  scanPlainContents,
+} from './file-contents.js';
 import { type FileKind, hasProofExtension, isPlainText, kindOf, treatmentOf } from './file-kind.js';
 import type { WalkedFile } from './walk.js';
 
@@ -25,16 +31,59 @@ export interface FileAccount {
 export async function accountFor(
   context: Context,
   files: readonly WalkedFile[],
-  depth: SearchDepth = 'whole file',
 ): Promise<readonly (WalkedFile & FileAccount)[]> {
-  const task = { doing: 'looked at', unit: 'files' };
-  const identified = await performEach(context, task, files, async (file) => ({
-    ...file,
-    ...(await identify(context.files, file, depth)),
-  }));
+  const task = { doing: 'looked at', unit: 'files', total: files.length };
+  const identified = await perform(context, task, identifyAll(context.files, files));
 
   const backups = backupsAmong(identified);
-  return identified.map((file) => ({ ...file, isBackup: backups.has(file.path) }));
+  return identified.map((file) => (backups.has(file.path) ? { ...file, isBackup: true } : file));
+}
+
+/** A pause takes longer than a small file, so there is one only after this many. */
+const FILES_PER_PAUSE = 200;
+
+async function* identifyAll(
+  disk: Files,
+  files: readonly WalkedFile[],
+): AsyncWork<readonly (WalkedFile & FileAccount)[]> {
+  const identified: (WalkedFile & FileAccount)[] = [];
+  for (const file of files) {
+    const kind = plainKindOf(disk, file);
+    const { path, realPath, isLink, isDangling } = file;
+    identified.push(
+      kind
+        ? { path, realPath, isLink, isDangling, kind }
+        : { ...file, ...(await identify(disk, file, 'whole file')) },
+    );
+    if (kind === undefined || identified.length % FILES_PER_PAUSE === 0) {
+      yield identified.length;
+    }
+  }
+  return identified;
+}
+
+/** Says what a small file is, unless a declaration or an expectation in it must be searched for. */
+function plainKindOf(disk: Files, { path }: WalkedFile): FileKind | undefined {
+  const bytes = PROOF_FILE.test(path) ? undefined : disk.peek?.(path);
+  const contents = bytes && scanPlainContents(searchedPart(path, bytes));
+  return contents && !mayHaveExpectation(path, contents) ? kindOf(path, contents) : undefined;
+}
+
+/** As many bytes as it takes to recognise UTF-32, which has runs of NULs too. */
+const MIN_SEARCHED = 16;
+
+/** Two NULs in a row end the search of a file such as an image, whose name suggests no text. */
+function searchedPart(path: string, bytes: Uint8Array): Uint8Array {
+  const nul = bytes.indexOf(0);
+  if (nul < 0 || isPlainText(path) || hasProofExtension(path)) {
+    return bytes;
+  }
+  const run = bytes.findIndex((byte, index) => byte === 0 && bytes[index + 1] === 0);
+  return run < 0 ? bytes : bytes.subarray(0, Math.max(run + 2, MIN_SEARCHED));
+}
+
+function mayHaveExpectation(path: string, { startText }: FileContents): boolean {
+  return /expect\s*:/i.test(startText) && !/\.json$/i.test(path);
 }
 
 /** Whether `check` and `verify` try a file as a proof, as they do a likely but unreadable one. */
@@ -71,11 +120,12 @@ export async function identify(
     return { kind: hasProofExtension(path) ? 'proof' : 'unreadable' };
   }
 
-  const mayHaveExpectation = /expect\s*:/i.test(contents.startText) && !/\.json$/i.test(path);
-  const hasStrayExpectation = mayHaveExpectation && (await hasExpectationAtTop([contents.start]));
+  const hasStrayExpectation =
+    mayHaveExpectation(path, contents) && (await hasExpectationAtTop([contents.start]));
   return { kind: kindOf(path, contents), hasStrayExpectation };
 }
 
+const BACKUP_END = /(?:~|\.bak|\.orig|#)$/;
 const BACKUP_NAME = /^(?:(.+)(?:~|\.bak|\.orig)|#(.+)#)$/;
 
 /** Returns the paths of the backups. A file whose original is gone counts as a file of its own. */
@@ -83,8 +133,12 @@ function backupsAmong(files: readonly FileAccount[]): ReadonlySet<string> {
   const originals = new Map<string, FileAccount>();
   const backups = new Set<string>();
 
+  const candidates = files.filter(
+    (file) => mayBeProof(file) || file.kind === 'scenario' || BACKUP_END.test(file.path),
+  );
+
   // A backup has a longer name than its original, which may turn out to be a backup itself.
-  for (const file of files.toSorted((a, b) => a.path.length - b.path.length)) {
+  for (const file of candidates.toSorted((a, b) => a.path.length - b.path.length)) {
     const [, suffixed, enclosed] = BACKUP_NAME.exec(basename(file.path)) ?? [];
     const name = suffixed ?? enclosed;
     const original = name && originals.get(join(dirname(file.path), name));
