@@ -17,8 +17,6 @@ import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
 import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
 import { codeIn, draftOf, type FaultyDraft } from '../fix/draft.js';
-import { describeAction } from '../next/describe.js';
-import { firstGoalOfBigStep } from '../next/first-goal.js';
 import { asksForBound } from '../requirements/requirements.js';
 import { breakOffCause } from './break-off.js';
 import { causeWith, type FaultCause } from './cause.js';
@@ -127,9 +125,14 @@ async function causeInLink(
   draft: FaultyDraft | undefined,
 ): Promise<FaultCause | undefined> {
   const cause = linkCause(fault, checked);
-  const plan = draft && (await firstGoalOfBigStep(checked));
+  if (draft === undefined) return cause;
+
+  // The planner is loaded on demand, to keep the library's first script small.
+  const { firstGoalOfBigStep } = await import('../next/first-goal.js');
+  const plan = await firstGoalOfBigStep(checked);
   if (plan === undefined) return cause;
 
+  const { describeAction } = await import('../next/describe.js');
   const { goal, purpose, hasNextLine } = plan;
   const reason = cause?.reason;
   const aim = purpose ? `, so that you can ${describeAction(purpose, checked)}` : '';

@@ -44,7 +44,7 @@ test('--next is not mentioned if it is given, or if it cannot continue the text'
 
 test('--hints few gives no goal away', async () => {
   const hint = await hintFor([...SILENT_IN_ROUND_2, '~ 0000 p0@1'], '--hints few');
-  expect(hint).toContain('too big');
+  expect(hint).toContain('add executions in between');
   expect(hint).not.toMatch(/silence|--next/);
 });
 

@@ -213,12 +213,16 @@ describe('on paper', () => {
     ['15 links', { model: ONE_CRASH }],
     ['10 links', { model: ONE_CRASH, from: '000', to: '110' }],
     ['two pages', { model: { n: 5, f: 2, rounds: 2 }, from: '00000', to: '00000 p0@2 p1@2' }],
-  ])('a short proof with %s has 19 frames, and none of them twice', async (_, part) => {
+  ])('a short proof with %s has 19 frames to draw in', async (_, part) => {
     const page = await exam({ name: 'short', ...part });
     const labels = page.slice(page.indexOf('<h2>')).match(/<text.*?<\/text>/g) ?? [];
     const names = labels.map((label) => label.replace(/<.*?>|[^<γ\d]/g, ''));
     const expected = Array.from({ length: 20 }, (_, i) => `γ${i + 1}`);
-    expect(names.filter((name) => name.startsWith('γ'))).toEqual(expected);
+    // A line starts with a dashed placeholder for the frame at which the line above ends.
+    const placeholders = page.match(/<rect class="sv lost"/g) ?? [];
+    const frames = names.filter((name) => name.startsWith('γ'));
+    expect([...new Set(frames)]).toEqual(expected);
+    expect(frames).toHaveLength(expected.length + placeholders.length);
   });
 
   test('a proof of more than 15 links gets ruled lines', async () => {

@@ -31,8 +31,8 @@ export async function withImpliedScenario(file: CoveredFile): Promise<CoveredFil
 
   const checked = { ...file, commands: ['check'] };
   if (!isProofFile(file)) {
-    const remedy = kind === 'proof-in-text' ? 'record or rename' : 'record';
-    return { ...checked, parsed: impliedScenario(basename(path), directives, remedy) };
+    const method = kind === 'proof-in-text' ? 'record or rename' : 'record';
+    return { ...checked, parsed: impliedScenario(basename(path), directives, method) };
   }
 
   const comments = impliedComments(directives);
