@@ -47,35 +47,18 @@ export type ExerciseName = keyof typeof EXERCISES;
 export const EXERCISE_NAMES = Object.keys(EXERCISES) as readonly ExerciseName[];
 
 /**
- * The edition 1 generators. They still run before their results are replaced, so that a seed gives
- * the same remaining exercises in every edition.
+ * The first generators of these exercises. They still run before their results are replaced, so
+ * that the other exercises of a handed-out worksheet draw the same random numbers.
  */
-export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
+export const LEGACY_GENERATORS: Partial<Record<ExerciseName, MakeExercise>> = {
   useless: legacyUseless,
   dominoes: legacyDominoes,
   proposals: legacyProposals,
   chosen: legacyChosen,
 };
 
-/**
- * The latest version of the exercise generators. Earlier editions remain available, so that old
- * worksheets can still be graded. Edition 2 has forms for short answers, which edition 1 leaves on
- * paper. It also asks for a minimum number of links in `mistake` and `continue`. Edition 3 replaces
- * each exercise that overlaps an earlier one. Edition 4 makes `mistake` and `too-big` depend on
- * what messages pass on, gives `witness` no common answer, and never shows both ends of `continue`.
- */
-export const LATEST_EDITION = 4;
-
-/** What `grade SEED` assumes, and the latest edition that a worksheet's footer may not name. */
-export const DEFAULT_EDITION = 2;
-
 /** The maximum size of a worksheet. Larger executions are illegible on paper. */
 export const SHEET_LIMITS = { processes: 8, rounds: 6, exercises: 50 } as const;
-
-/** Whether this edition keeps one exercise from giving away the answer to another. */
-export function avoidsGiveaways(edition: number): boolean {
-  return edition >= 3;
-}
 
 /**
  * The exercises that each subject name expands to. Do not add new exercises here, because that

@@ -27,7 +27,7 @@ export function generateSheets(
   }
 
   const total = variantCount(list, roster);
-  if (total > 1 && list.generator.edition === 1) {
+  if (total > 1 && !list.generator.rules.hasVariants) {
     throw usageError('edition 1 has no variants', 'add --variants 1');
   }
   const copies = Math.max(total, roster?.students.length ?? 0);

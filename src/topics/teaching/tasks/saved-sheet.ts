@@ -1,8 +1,10 @@
 import type { Strategy } from '../../../similarity/generate/strategy.js';
 import { MAX_STUDENTS } from '../class/table.js';
+import { LATEST_EDITION } from '../editions.js';
 import { DIFFICULTIES, type Difficulty } from '../exercise.js';
-import { EXERCISE_NAMES, LATEST_EDITION, SHEET_LIMITS } from '../exercise-types.js';
+import { EXERCISE_NAMES, SHEET_LIMITS } from '../exercise-types.js';
 import { LANGUAGES } from '../texts/languages.js';
+import type { RosterChoice } from './task-list.js';
 
 /** The field `worksheet` of an assignment file. Each field has the name of its option. */
 export interface SavedSheet {
@@ -28,6 +30,11 @@ export interface SavedSheet {
   readonly processNames?: readonly string[];
   readonly valueNames?: readonly string[];
 }
+
+/** What the tasks share, under the names that options and assignment files use. */
+export type SheetSettings = {
+  readonly [Field in keyof SavedSheet]?: SavedSheet[Field] | undefined;
+} & RosterChoice & { readonly title?: string | undefined };
 
 const TEXT = { type: 'string' };
 const NON_EMPTY_TEXT = { type: 'string', minLength: 1 };

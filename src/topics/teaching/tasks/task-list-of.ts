@@ -1,12 +1,7 @@
-import { DEFAULT_EDITION } from '../exercise-types.js';
 import type { FeedbackHints } from '../grading/assignment.js';
-import type { SavedSheet } from './saved-sheet.js';
-import type { RosterChoice, SheetTask, TaskList } from './task-list.js';
-
-/** What the tasks share, under the names that options and assignment files use. */
-export type SheetSettings = {
-  readonly [Field in keyof SavedSheet]?: SavedSheet[Field] | undefined;
-} & RosterChoice & { readonly title?: string | undefined };
+import { generatorOf } from './generator.js';
+import type { SheetSettings } from './saved-sheet.js';
+import type { SheetTask, TaskList } from './task-list.js';
 
 /** What only an assignment file can say. */
 export interface FileSettings {
@@ -21,8 +16,6 @@ export function taskListOf(
   shared: SheetSettings,
   { savedTitle, statedFirst, hints = 'few' }: FileSettings = {},
 ): TaskList {
-  const { seed = 0, salt, edition = DEFAULT_EDITION } = shared;
-  const { strategy = 'textbook', difficulty = 'medium' } = shared;
   const { answers = 'files', paper = 'a4', course, date, processNames, valueNames } = shared;
   const { roster, savedRoster, variants } = shared;
   return {
@@ -32,7 +25,7 @@ export function taskListOf(
     language: shared.language,
     hints,
     isPartial: shared.partial ?? false,
-    generator: { seed, salt, edition, strategy, difficulty },
+    generator: generatorOf(shared),
     numbering: {
       inChains: statedFirst ?? shared.first,
       inText: shared.firstProcess,

@@ -1,10 +1,9 @@
 import type { Model } from '../../../kernel/model/model.js';
-import type { Strategy } from '../../../similarity/generate/strategy.js';
 import type { Position } from '../../../support/input/diagnostic.js';
-import type { Difficulty } from '../exercise.js';
 import type { ExerciseName } from '../exercise-types.js';
 import type { AlgorithmTask, ChainTask, FeedbackHints } from '../grading/assignment.js';
 import type { LANGUAGES } from '../texts/languages.js';
+import type { GeneratorSettings } from './generator.js';
 
 /**
  * An assignment: its tasks in order, and what they share. Options and assignment files are both
@@ -48,16 +47,6 @@ export interface PartTask extends AnyTask {
   readonly part: ChainTask | AlgorithmTask;
   /** Where the file defines a named part. Undefined for the exercise type `proof`. */
   readonly definedAt: (() => Position) | undefined;
-}
-
-/** What determines the generated exercises, apart from their types and sizes. */
-export interface GeneratorSettings {
-  readonly seed: number;
-  /** A secret that is mixed into the seed, so that the seed alone does not give the solutions. */
-  readonly salt: string | undefined;
-  readonly edition: number;
-  readonly strategy: Strategy;
-  readonly difficulty: Difficulty;
 }
 
 /** The number of the first process. Each field is undefined unless the instructor has set it. */

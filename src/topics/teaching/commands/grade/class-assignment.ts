@@ -1,13 +1,14 @@
 import { usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { once } from '../../../../support/collections/lazy.js';
-import { LATEST_EDITION } from '../../exercise-types.js';
 import type { Assignment } from '../../grading/assignment.js';
-import { ofUnknownEdition, onlyChains, sheetAssignment } from '../../grading/sheet-assignment.js';
+import { possiblyOnPaper } from '../../grading/on-paper.js';
+import { sheetAssignment } from '../../grading/sheet-assignment.js';
 import type { TaskList } from '../../tasks/task-list.js';
 import { generateSheets, variantCount } from '../generate-sheets.js';
 import { type GradedClass, loadClass } from './load-class.js';
-import type { GradingJob, SeedDoubts } from './open-job.js';
+import type { GradingJob } from './open-job.js';
+import type { SheetDoubts } from './seed-tasks.js';
 
 /** A job, with its students and with what each of them had to submit. */
 export interface ClassAssignment extends GradingJob, GradedClass {
@@ -28,36 +29,28 @@ export async function assignToClass(context: Context, job: GradingJob): Promise<
     );
   }
 
-  const generate: Generate = async (tasks) => {
+  const generate = async (tasks: TaskList): Promise<Assignment> => {
     const { sheets } = await generateSheets(context, tasks, roster);
-    const all = sheetAssignment(...sheets);
-    return tasks.generator.edition === 1 ? onlyChains(all) : all;
+    return sheetAssignment(...sheets);
   };
-  const assignment = doubts ? await seedAssignment(list, doubts, generate) : await generate(list);
+  const generated = await generate(list);
+  const assignment = doubts ? withDoubts(generated, doubts, generate) : generated;
   return { ...job, roster, authors, assignment };
 }
 
-type Generate = (list: TaskList) => Promise<Assignment>;
+/** Tells the grader what else the students may have received. That is generated only on demand. */
+function withDoubts(
+  generated: Assignment,
+  { title, mayBeShorter, mayLackForms, alternatives }: SheetDoubts,
+  generate: (tasks: TaskList) => Promise<Assignment>,
+): Assignment {
+  const otherSheets = alternatives.map(({ list, message }) => ({
+    message,
+    variants: once(async () => (await generate(list)).variants),
+  }));
+  const assignment = { ...generated, title, heading: generated.title, mayBeShorter, otherSheets };
 
-/** The assignment for a seed, with the other worksheets that the students may have received. */
-async function seedAssignment(
-  list: TaskList,
-  { mayBeShorter, mayLackForms }: SeedDoubts,
-  generate: Generate,
-): Promise<Assignment> {
-  const { generator } = list;
-  const generated = await generate(list);
-  const title = list.title ?? generated.texts.head.sheet(generator.seed);
-  const requested = { ...generated, title, heading: generated.title, mayBeShorter };
-  if (generator.edition === 1) return requested;
-
-  const variantsIn = async (edition: number): Promise<Assignment['variants']> =>
-    (await generate({ ...list, generator: { ...generator, edition } })).variants;
-  const otherEditions = Array.from({ length: LATEST_EDITION - 1 }, (_, i) => i + 2)
-    .filter((number) => number !== generator.edition)
-    .map((number) => ({ number, variants: once(() => variantsIn(number)) }));
-  const assignment = { ...requested, otherEditions };
-  // Edition 1 had no variants either.
-  const mayBeFirstEdition = mayLackForms && requested.variants.length === 1;
-  return mayBeFirstEdition ? ofUnknownEdition(assignment) : assignment;
+  // The worksheets without forms had no variants either.
+  const mayBeOnPaper = mayLackForms && generated.variants.length === 1;
+  return mayBeOnPaper ? possiblyOnPaper(assignment) : assignment;
 }

@@ -21,11 +21,21 @@ interface RunOptions {
  * Grades a class and shows the progress. Algorithms are tested on all cores.
  * @throws CommandError if there are algorithms that may not be run
  */
-export async function gradeAll(
+export function gradeAll(
   context: Context,
   assignment: Assignment,
   submissions: ClassSubmissions,
-  { sheet, trust, python, names }: RunOptions,
+  options: RunOptions,
+): Promise<Gradebook> {
+  return assignment.parts.some(isAlgorithmTask)
+    ? gradeWithTester(context, assignment, submissions, options)
+    : gradeWithProgress(context, assignment, submissions);
+}
+
+async function gradeWithProgress(
+  context: Context,
+  assignment: Assignment,
+  submissions: ClassSubmissions,
 ): Promise<Gradebook> {
   const task: { doing: string; unit: string; total?: number } = {
     doing: 'graded',
@@ -34,21 +44,27 @@ export async function gradeAll(
   const onSeated = (students: number): void => {
     task.total = students;
   };
-  const grade = async (more?: Partial<ClassSubmissions>): Promise<Gradebook> => {
-    // `gradeClass` yields only between students, so this updates the same line during an answer.
-    const supervisor = new Supervisor(context, task);
-    const onProgress = async (graded: number): Promise<void> => {
-      if (supervisor.isDue) await supervisor.checkIn(graded);
-    };
-    try {
-      const work = gradeClass(assignment, { ...submissions, onSeated, onProgress, ...more });
-      return await perform(context, task, work);
-    } finally {
-      await supervisor.end();
-    }
+  // `gradeClass` yields only between students, so this updates the same line during an answer.
+  const supervisor = new Supervisor(context, task);
+  const onProgress = async (graded: number): Promise<void> => {
+    if (supervisor.isDue) await supervisor.checkIn(graded);
   };
-  const algorithms = assignment.parts.filter(isAlgorithmTask);
-  if (algorithms.length === 0) return grade();
+
+  try {
+    const work = gradeClass(assignment, { ...submissions, onSeated, onProgress });
+    return await perform(context, task, work);
+  } finally {
+    await supervisor.end();
+  }
+}
+
+/** Sets up what runs the students' programs, grades the class, and waits for them to stop. */
+async function gradeWithTester(
+  context: Context,
+  assignment: Assignment,
+  submissions: ClassSubmissions,
+  { sheet, trust, python, names }: RunOptions,
+): Promise<Gradebook> {
   if (!trust)
     throw usageError(
       "grading an algorithm runs the students' code with your permissions, and it is not sandboxed",
@@ -57,21 +73,22 @@ export async function gradeAll(
   await context.files.assertRunnable('the submissions', sheet);
   const scratch = await context.scratch?.();
   if (scratch === undefined) throw needsShell('grading algorithms');
+
   const { Tester } = await import('./algorithm-tester.js');
   const tester = new Tester(context, scratch, sheet, python, names);
   const running = new Set<Promise<unknown>>();
+  const runTests: ClassSubmissions['runTests'] = (...request) => {
+    const results = tester.run(...request);
+    running.add(results);
+    return results.finally(() => running.delete(results));
+  };
+
   // After Ctrl-C, the programs must be stopped and their copies deleted.
   const release = context.holdInterrupts();
   try {
-    await tester.checkRules(algorithms);
-    return await grade({
-      jobs: scratch.cores,
-      runTests: (...given) => {
-        const results = tester.run(...given);
-        running.add(results);
-        return results.finally(() => running.delete(results));
-      },
-    });
+    await tester.checkRules(assignment.parts.filter(isAlgorithmTask));
+    const testable = { ...submissions, jobs: scratch.cores, runTests };
+    return await gradeWithProgress(context, assignment, testable);
   } finally {
     await Promise.allSettled(running);
     await release();

@@ -3,8 +3,9 @@ import { exists } from '../../../../commands/framework/host/files.js';
 import type { TaskList } from '../../tasks/task-list.js';
 import { readAssignmentFile } from '../assignment-file.js';
 import type { AssignmentOptions } from '../sheet-options.js';
-import { savedTaskList, typedTaskList } from '../task-sources.js';
+import { savedTaskList } from '../task-sources.js';
 import type { GradeOptions } from './options.js';
+import { type SheetDoubts, seedTasks } from './seed-tasks.js';
 
 /** What one run of `grade` is asked to do. */
 export interface GradingJob {
@@ -12,16 +13,8 @@ export interface GradingJob {
   readonly sheet: string;
   readonly list: TaskList;
   /** Set if the tasks come from a seed. */
-  readonly doubts: SeedDoubts | undefined;
+  readonly doubts: SheetDoubts | undefined;
   readonly options: GradeOptions;
-}
-
-/** With a seed, the instructor may have forgotten an option that the worksheet was made with. */
-export interface SeedDoubts {
-  /** True if no option says which exercises the worksheet had. */
-  readonly mayBeShorter: boolean;
-  /** True if no option implies answer forms, which edition 1 did not have. */
-  readonly mayLackForms: boolean;
 }
 
 /**
@@ -34,17 +27,11 @@ export async function openJob(
   typed: GradeOptions & AssignmentOptions,
 ): Promise<GradingJob> {
   const isSeed = /^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet));
-  const list = isSeed
-    ? typedTaskList({ ...typed, seed: Number(sheet) })
-    : savedTaskList(context, sheet, await readAssignmentFile(context, sheet), typed);
-  const doubts = isSeed ? doubtsAbout(typed) : undefined;
+  const { list, doubts } = isSeed
+    ? seedTasks(Number(sheet), typed)
+    : {
+        list: savedTaskList(context, sheet, await readAssignmentFile(context, sheet), typed),
+        doubts: undefined,
+      };
   return { sheet, list, doubts, options: { ...typed, ...list.students, language: list.language } };
-}
-
-function doubtsAbout(typed: GradeOptions & AssignmentOptions): SeedDoubts {
-  const { exercises, count, single, edition, points, partial } = typed;
-  return {
-    mayBeShorter: (exercises ?? count ?? single) === undefined,
-    mayLackForms: (edition ?? points ?? partial) === undefined,
-  };
 }

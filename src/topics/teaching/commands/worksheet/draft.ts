@@ -1,7 +1,7 @@
 import { randomSeed } from '../../../../commands/options/random.js';
 import { bytesOf } from '../../../../support/input/bytes.js';
 import { jsonDocument } from '../../../../support/text/json.js';
-import { LATEST_EDITION } from '../../exercise-types.js';
+import { LATEST_EDITION } from '../../editions.js';
 import type { AssignmentData, AssignmentFile } from '../../tasks/assignment-data.js';
 import { mergeEntries } from '../../tasks/merge-entries.js';
 import { SAVED_OPTIONS, type SavedSheet } from '../../tasks/saved-sheet.js';

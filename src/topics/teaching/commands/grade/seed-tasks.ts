@@ -1,0 +1,53 @@
+/*
+ * A worksheet without an assignment file is graded from its seed and its retyped options. The
+ * instructor may have forgotten one of those, and this file works out what else they could mean.
+ */
+
+import { LATEST_EDITION } from '../../editions.js';
+import type { TaskList } from '../../tasks/task-list.js';
+import { LANGUAGES } from '../../texts/languages.js';
+import type { AssignmentOptions } from '../sheet-options.js';
+import { typedTaskList } from '../task-sources.js';
+import type { GradeOptions } from './options.js';
+
+/** How the worksheet that was handed out may differ from the tasks that the options describe. */
+export interface SheetDoubts {
+  /** Tells the instructor which worksheet was assumed. Students must not see it. */
+  readonly title: string;
+  /** True if no option says which exercises the worksheet had. */
+  readonly mayBeShorter: boolean;
+  /** True if no option implies that short answers had forms. */
+  readonly mayLackForms: boolean;
+  /** Other tasks that the students may have received, and what to say if an answer fits them. */
+  readonly alternatives: readonly { readonly list: TaskList; readonly message: string }[];
+}
+
+/** @throws CommandError */
+export function seedTasks(
+  seed: number,
+  typed: GradeOptions & AssignmentOptions,
+): { readonly list: TaskList; readonly doubts: SheetDoubts } {
+  const { exercises, count, single, edition, points, partial } = typed;
+  const list = typedTaskList({ ...typed, seed });
+
+  const alternatives = otherEditions(list).map((other) => ({
+    list: typedTaskList({ ...typed, seed, edition: other }),
+    message:
+      `the answer fits edition ${other} of this worksheet; if that is the one that was handed ` +
+      `out, grade with --edition ${other}`,
+  }));
+  const doubts = {
+    title: list.title ?? LANGUAGES[list.language ?? 'en'].head.sheet(seed),
+    mayBeShorter: (exercises ?? count ?? single) === undefined,
+    mayLackForms: edition === undefined && points === undefined && !partial,
+    alternatives,
+  };
+  return { list, doubts };
+}
+
+/** Only editions with forms can be told apart by the answers, so edition 1 is left out. */
+function otherEditions({ generator }: TaskList): readonly number[] {
+  if (!generator.rules.hasForms) return [];
+  const withForms = Array.from({ length: LATEST_EDITION - 1 }, (_, i) => i + 2);
+  return withForms.filter((edition) => edition !== generator.edition);
+}
