@@ -15,9 +15,9 @@ import { questionSteps } from './step-tables.js';
 
 /** Shows consecutive executions of the chain, and asks for the witness of each link. */
 export const fillInWitness: MakeExercise = (source) => {
-  const { model, difficulty, texts, edition = 0 } = source;
+  const { model, difficulty, texts, rules } = source;
   const links = sizeFor(difficulty, [2, 3, 5]);
-  const pickSteps = edition < 4 ? randomSegment : changingWitnesses;
+  const pickSteps = rules.changesWitnesses ? changingWitnesses : randomSegment;
   const steps = renameSteps(pickSteps(source, links));
   const solution = chainFile(source, steps);
   const { title, task, link } = texts.witness;

@@ -10,7 +10,7 @@ import { questionSteps } from './step-tables.js';
 
 /** Asks students to complete the last links up to a failure-free execution α^i. */
 export const lastLinks: MakeExercise = (source) => {
-  const { chain, random, difficulty, texts, disguise, edition } = source;
+  const { chain, random, difficulty, texts, disguise, rules } = source;
   const links = sizeFor(difficulty, [2n, 3n, 4n]);
   const end = random.pick(failureFreePositions(chain).filter((at) => at >= links));
   if (end === undefined) return undefined;
@@ -21,7 +21,7 @@ export const lastLinks: MakeExercise = (source) => {
   );
   const ends = [steps[0]!, steps.at(-1)!];
   const blanks = steps.slice(1, -1).map((_, i) => i + 1);
-  const minLinks = edition === 1 ? undefined : Number(links);
+  const minLinks = rules.asksForMinimumLinks ? Number(links) : undefined;
   return {
     given: executionsOf(ends),
     exposure: exposureOf(model, { shown: ends, solution: steps, asksForAnyChain: true }),

@@ -19,12 +19,12 @@ const MAX_TRIES = 200;
 
 /**
  * Cuts `links` links from the chain, one of which skips the executions that keep a process from
- * passing a change on. Returns undefined before edition 4, with a single round, and if the chain
+ * passing a change on. Returns undefined under older rules, with a single round, and if the chain
  * has no such section.
  */
 export function relayedChange(source: ExerciseSource, links: number): RelayedChange | undefined {
-  const { model, random, edition = 0 } = source;
-  if (edition < 4 || model.rounds < 2) {
+  const { model, random, rules } = source;
+  if (!rules.asksAboutRelaying || model.rounds < 2) {
     return undefined;
   }
 

@@ -1,7 +1,8 @@
 import { visible } from '../../../support/text/escape.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../support/text/names.js';
+import { DEFAULT_EDITION } from '../editions.js';
 import { choiceWord, type Exercise, firstInAnswers, formCode, lineLabel } from '../exercise.js';
-import { DEFAULT_EDITION, FIRST_EDITION } from '../exercise-types.js';
+import { LEGACY_GENERATORS } from '../exercise-types.js';
 import { sumOf } from '../points.js';
 import { type Prose, worded } from '../prose.js';
 import { isGenerated, isNamedPart, modelOfTask, type SheetTask } from '../tasks/task-list.js';
@@ -51,7 +52,7 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
 function namesEdition({ list }: Worksheet, { answers }: SheetStyle): boolean {
   const { edition } = list.generator;
   const generated = list.tasks.filter(isGenerated);
-  const isRevised = edition > 1 && generated.some(({ type }) => type in FIRST_EDITION);
+  const isRevised = edition > 1 && generated.some(({ type }) => type in LEGACY_GENERATORS);
   return generated.length > 0 && (answers === 'paper' || edition > DEFAULT_EDITION || isRevised);
 }
 
@@ -69,7 +70,7 @@ export function sheetTitle({ list: { title, tasks }, texts }: Worksheet): string
 
 /** Whether the answer is submitted as a file. Edition 1 leaves short answers on paper. */
 export function hasForm({ chain, questions }: Exercise, { list }: Worksheet): boolean {
-  return chain !== undefined || (questions.length > 0 && list.generator.edition > 1);
+  return chain !== undefined || (questions.length > 0 && list.generator.rules.hasForms);
 }
 
 /** Explains what processes are called in answer files, if the text calls them something else. */
