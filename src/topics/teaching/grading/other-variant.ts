@@ -2,7 +2,7 @@ import { executionKey } from '../../../model/notation/same-execution.js';
 import { addToGroup, groupBy } from '../../../support/collections/groups.js';
 import type { Part } from './assignment.js';
 import { type Grade, NO_CREDIT, simpleMarking } from './grade.js';
-import { fittingAnswers, isForOtherSheet, type Regrade } from './other-edition.js';
+import { fittingAnswers, isForOtherSheet, type Regrade } from './other-sheet.js';
 
 /** Whether an answer to a worksheet is about other executions than its exercise. */
 export function missesExercise(grade: Grade): boolean {
