@@ -1,74 +1,68 @@
-import { randomSeed } from '../../../../commands/options/random.js';
-import { bytesOf } from '../../../../support/input/bytes.js';
-import { jsonDocument } from '../../../../support/text/json.js';
-import { LATEST_EDITION } from '../../editions.js';
+import type { Files, ResultFile } from '../../../../commands/framework/host/files.js';
 import type { AssignmentData, AssignmentFile } from '../../tasks/assignment-data.js';
 import { mergeEntries } from '../../tasks/merge-entries.js';
 import { SAVED_OPTIONS, type SavedSheet } from '../../tasks/saved-sheet.js';
+import type { TaskList } from '../../tasks/task-list.js';
 import { taskListOf } from '../../tasks/task-list-of.js';
-import { assignmentIn } from '../assignment-file.js';
+import { assignmentIn, assignmentOf, relativeTo } from '../assignment-file.js';
 import type { AssignmentOptions } from '../sheet-options.js';
 import { typedEntries, typedTaskList } from '../task-sources.js';
-import { type AssignmentDraft, type AssignmentTarget, relativeTo } from './save-assignment.js';
+import { withSecrets } from './secrets.js';
+
+/** An assignment file that is not written yet. */
+export interface AssignmentDraft {
+  /** Its `write` fails if another run has written the file in the meantime. */
+  readonly target: ResultFile;
+  /** What an earlier run has left there. */
+  readonly earlier: AssignmentFile | undefined;
+  readonly data: AssignmentData;
+}
+
+/** The fields that come first in a new file. */
+const HEADER = { $schema: undefined, format: 'sameview/assignment', version: 2, title: undefined };
 
 /**
  * The assignment that the options describe, with what the instructor has added to the file of an
- * earlier run. It writes nothing.
+ * earlier run at `path`. It writes nothing.
  * @param recordPath where the roster is going to be saved, if there is one
- * @throws CommandError
+ * @throws CommandError, also if that file is damaged, because it may be the only key to a worksheet
  */
 export async function draftAssignment(
+  files: Files,
   typed: AssignmentOptions,
-  { file, earlier }: AssignmentTarget,
+  path: string,
   recordPath: string | undefined,
-): Promise<AssignmentDraft> {
-  const options = withSecrets(typed, earlier);
+): Promise<{ readonly list: TaskList; readonly draft: AssignmentDraft }> {
+  const target = await files.resultFile(path);
+  const bytes = await target.read();
+  const earlier = bytes?.length ? await assignmentIn([bytes], target.path) : undefined;
+
+  const options = withEarlierSettings(typed, earlier);
   const typedList = typedTaskList(options);
-  const roster = options.roster && recordPath && relativeTo(file.path, recordPath);
-  const header = {
-    $schema: undefined,
-    format: 'sameview/assignment',
-    version: 2,
-    title: undefined,
-  };
+  const roster = options.roster && recordPath && relativeTo(target.path, recordPath);
   const data: AssignmentData = {
-    ...header,
+    ...HEADER,
     ...earlier?.fields,
     version: 2,
     title: options.title,
     worksheet: savedSheetOf(options, roster),
     parts: mergeEntries(earlier?.entries ?? [], typedEntries(options)),
   };
-  if (earlier === undefined) {
-    return { data, list: typedList };
-  }
+  const draft = { target, earlier, data };
+  if (earlier === undefined) return { list: typedList, draft };
 
   // The parts must also fit the new exercises and numbering, which only the reader can tell.
-  const { tasks } = await assignmentIn([bytesOf(jsonDocument(data))], file.path);
-  return { data, list: taskListOf(tasks, options) };
+  const { tasks } = await assignmentOf(data, target.path);
+  return { list: taskListOf(tasks, options), draft };
 }
 
-/**
- * Draws a seed and a salt for a new worksheet.
- * @param earlier the file of an earlier run with the same output, whose secrets are kept
- */
-export function withSecrets(
-  options: AssignmentOptions,
+/** A rerun keeps the secrets, and the title unless it is given another. */
+function withEarlierSettings(
+  typed: AssignmentOptions,
   earlier: AssignmentFile | undefined,
 ): AssignmentOptions {
-  const { worksheet = { seed: randomSeed(), salt: randomSalt() }, title } = earlier?.fields ?? {};
-  return {
-    ...options,
-    seed: worksheet.seed,
-    salt: options.salt ?? worksheet.salt,
-    edition: options.edition ?? LATEST_EDITION,
-    title: options.title ?? title,
-  };
-}
-
-function randomSalt(): string {
-  const [bits = 0n] = crypto.getRandomValues(new BigUint64Array(1));
-  return bits.toString(36);
+  const { worksheet, title } = earlier?.fields ?? {};
+  return { ...withSecrets(typed, worksheet), title: typed.title ?? title };
 }
 
 /** The defaults are saved too, so that a later release may change them. */

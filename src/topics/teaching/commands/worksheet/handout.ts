@@ -4,35 +4,35 @@ import type { SheetVariants } from '../../class/variants.js';
 import type { Worksheet } from '../../worksheet.js';
 import { generateSheets } from '../generate-sheets.js';
 import { noteRosterColumns } from '../roster-options.js';
-import type { SheetOrigin } from './origin.js';
 import { type RecordedRoster, recordedRoster } from './record.js';
+import type { SheetSource } from './source.js';
 
 /** The worksheets for a class. Nothing is rendered or saved yet. */
 export interface Handout {
-  readonly origin: SheetOrigin;
+  readonly source: SheetSource;
   readonly variants: SheetVariants;
   /** One worksheet for each student on the roster, or else for each variant. */
   readonly copies: readonly Worksheet[];
   /** Whom the file of each copy is named after. */
   readonly recipients: readonly Student[];
-  readonly record: RecordedRoster | undefined;
+  readonly recorded: RecordedRoster | undefined;
 }
 
 /**
  * Reads the roster, generates the variants, and gives each student one of them.
  * @throws CommandError
  */
-export async function handoutOf(context: Context, origin: SheetOrigin): Promise<Handout> {
-  const { list, recordPath } = origin;
-  const record = await recordedRoster(context.files, list.students, recordPath);
-  const roster = record?.roster;
+export async function generateHandout(context: Context, source: SheetSource): Promise<Handout> {
+  const { list, recordPath } = source;
+  const recorded = await recordedRoster(context.files, list.students, recordPath);
+  const roster = recorded?.roster;
   await noteRosterColumns(context, roster, list.students);
 
   const variants = await generateSheets(context, list, roster);
   const { sheets } = variants;
   if (roster === undefined) {
     const recipients = sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
-    return { origin, variants, copies: sheets, recipients, record };
+    return { source, variants, copies: sheets, recipients, recorded };
   }
 
   // Without generated exercises there is only one worksheet, whatever the roster says.
@@ -40,5 +40,5 @@ export async function handoutOf(context: Context, origin: SheetOrigin): Promise<
     ...(sheets[student.variant - 1] ?? sheets[0]!),
     student,
   }));
-  return { origin, variants, copies, recipients: roster.students, record };
+  return { source, variants, copies, recipients: roster.students, recorded };
 }

@@ -1,0 +1,109 @@
+import { visible } from '../../../../support/text/escape.js';
+import { shellWord, type UserShell } from '../../../../support/text/shell.js';
+import { type Roster, rosterFile } from '../../class/roster.js';
+import type { AssignmentFile } from '../../tasks/assignment-data.js';
+import type { TaskList } from '../../tasks/task-list.js';
+import { LANGUAGES } from '../../texts/languages.js';
+import { changedOptions } from './changed-options.js';
+import type { AssignmentDraft } from './draft.js';
+import type { Handout } from './handout.js';
+import type { PrintRequest } from './request.js';
+import { reproductionNote } from './secrets.js';
+
+/** What one run of `worksheet` saves for the key and the grading. `save.ts` writes it. */
+export interface SavePlan {
+  /**
+   * A first run saves before it prints, so that an interruption leaves no worksheet without a key.
+   * A rerun saves afterwards, so that a failure leaves the file that fits the old worksheets.
+   */
+  readonly when: 'before' | 'after';
+  /** Tells the instructor how to get this worksheet again. */
+  readonly note?: string | undefined;
+  readonly assignment?: PlannedAssignment | undefined;
+  /** The record of each student's variant. */
+  readonly record?: PlannedRecord | undefined;
+  /** An existing assignment file that gets the field `roster`, because it names no record yet. */
+  readonly rosterField?: RosterField | undefined;
+}
+
+export interface PlannedAssignment extends AssignmentDraft {
+  /** The options that had other values, if the file of an earlier worksheet is replaced. */
+  readonly changed?: readonly string[];
+}
+
+export interface PlannedRecord {
+  readonly path: string;
+  readonly table: string;
+}
+
+export interface RosterField {
+  /** The path of the assignment file. */
+  readonly path: string;
+  readonly file: AssignmentFile;
+  readonly recordPath: string;
+}
+
+/** Decides what to save. Returns undefined for a key, because printing one saves nothing. */
+export function planSaving(
+  { source, recorded }: Handout,
+  request: PrintRequest,
+  shell: UserShell | undefined,
+): SavePlan | undefined {
+  if (request.isSolved) return undefined;
+
+  const { list, home } = source;
+  const recordPath = recorded && source.recordPath;
+  const record = plannedRecord(recordPath, recorded?.toSave, list);
+  switch (home.kind) {
+    case 'file': {
+      const { path, file } = home;
+      const lacksField = recordPath !== undefined && list.students.savedRoster === undefined;
+      const rosterField = lacksField ? { path, file, recordPath } : undefined;
+      return { when: 'after', record, rosterField };
+    }
+    case 'draft':
+      return { ...planDraft(home, list, request, shell), record };
+    case 'options':
+      // A roster that names every variant is its own record.
+      return { when: 'before', record: recorded?.roster.isSettled ? undefined : record };
+    case 'none':
+      return { when: 'before', note: reproductionNote(list, shell), record };
+  }
+}
+
+function plannedRecord(
+  path: string | undefined,
+  roster: Roster | undefined,
+  { language = 'en' }: TaskList,
+): PlannedRecord | undefined {
+  if (path === undefined || roster === undefined) return undefined;
+  return { path, table: rosterFile(roster, LANGUAGES[language]) };
+}
+
+/** A file that already has these tasks is left as it is. */
+function planDraft(
+  draft: AssignmentDraft,
+  { layout }: TaskList,
+  { format }: PrintRequest,
+  shell: UserShell | undefined,
+): SavePlan {
+  const { target, earlier, data } = draft;
+  const when = earlier === undefined ? 'before' : 'after';
+  const name = visible(shellWord(target.path, shell));
+
+  if (earlier?.fields.worksheet === undefined) {
+    const isGraded = layout.answers === 'files' && format !== 'moodle';
+    const note = [
+      `Saved the assignment as ${name}. Keep it secret, because it gives the solution:`,
+      `  sameview worksheet ${name} --solution -o key.html`,
+      ...(isGraded ? [`  sameview grade ${name} submissions -o grades.csv`] : []),
+    ].join('\n');
+    return { when, note, assignment: draft };
+  }
+
+  const changed = changedOptions(earlier, data);
+  if (changed.length > 0) return { when, assignment: { ...draft, changed } };
+
+  const advice = 'For new ones, choose another name for the output.';
+  return { when, note: `These are the exercises in ${name}. ${advice}` };
+}

@@ -1,0 +1,66 @@
+import type { Context } from '../../../../commands/framework/host/context.js';
+import type { Files } from '../../../../commands/framework/host/files.js';
+import { bytesOf } from '../../../../support/input/bytes.js';
+import { visible } from '../../../../support/text/escape.js';
+import { jsonDocument } from '../../../../support/text/json.js';
+import { shellWord } from '../../../../support/text/shell.js';
+import { flagsOf, relativeTo } from '../assignment-file.js';
+import { backUp, hasOtherRows } from '../grade/recorded-table.js';
+import type { PlannedAssignment, PlannedRecord, RosterField, SavePlan } from './save-plan.js';
+
+/** What to say about a file that was saved, and where its previous contents are now. */
+interface SavedFile {
+  readonly note?: string | undefined;
+  readonly backup?: string | undefined;
+}
+
+/**
+ * Writes the assignment file and the record of variants.
+ * @returns the notes for the instructor
+ * @throws CommandError
+ */
+export async function save(context: Context, plan: SavePlan): Promise<readonly string[]> {
+  const { files } = context;
+  const assignment = plan.assignment && (await saveAssignment(context, plan.assignment));
+  const record = plan.record && (await saveRecord(files, plan.record));
+  if (plan.rosterField) await setRoster(files, plan.rosterField);
+
+  // The backup is for the worksheets that were handed out, so it needs their variants too.
+  const earlier = plan.assignment?.earlier;
+  if (assignment?.backup && record?.backup && earlier?.fields.worksheet?.roster) {
+    await setRoster(files, { path: assignment.backup, file: earlier, recordPath: record.backup });
+  }
+  return [plan.note, assignment?.note, record?.note].filter((note) => note !== undefined);
+}
+
+/** Writes the assignment file, after a backup. */
+async function saveAssignment(
+  { files, shell }: Context,
+  { target, earlier, data, changed }: PlannedAssignment,
+): Promise<SavedFile> {
+  const backup = earlier && (await backUp(files, target.path));
+  await target.write(jsonDocument(data));
+  if (backup === undefined || changed === undefined) return {};
+
+  const name = visible(shellWord(target.path, shell));
+  const note =
+    `warning: ${name} had other values for ${flagsOf(changed)}. If you have handed out that ` +
+    `worksheet, use ${visible(backup)} for its key and its grading.`;
+  return { note, backup };
+}
+
+/** Writes the record, after a backup if rows would be dropped or changed. */
+async function saveRecord(files: Files, { path, table }: PlannedRecord): Promise<SavedFile> {
+  await files.assertWritable(path);
+  const backup = (await hasOtherRows(files, path, [table])) ? await backUp(files, path) : undefined;
+  await files.write(path, (sink) => sink.write(table));
+
+  const backupNote = backup ? ` The previous file is saved as ${backup}.` : '';
+  return { note: visible(`${path} records each student's variant.${backupNote}`), backup };
+}
+
+async function setRoster(files: Files, { path, file, recordPath }: RosterField): Promise<void> {
+  const worksheet = { ...file.fields.worksheet, roster: relativeTo(path, recordPath) };
+  const edited = bytesOf(jsonDocument({ ...file.fields, worksheet }));
+  await files.replace(path, await files.readWhole(path), edited);
+}

@@ -1,0 +1,102 @@
+import { basename, extname, resolve, sep } from 'node:path';
+import type { Context } from '../../../../commands/framework/host/context.js';
+import type { Files } from '../../../../commands/framework/host/files.js';
+import type { AssignmentFile } from '../../tasks/assignment-data.js';
+import type { TaskList } from '../../tasks/task-list.js';
+import { readAssignmentFile } from '../assignment-file.js';
+import { isTableFile } from '../grade/recorded-table.js';
+import type { AssignmentOptions } from '../sheet-options.js';
+import { savedTaskList, typedTaskList } from '../task-sources.js';
+import { type AssignmentDraft, draftAssignment } from './draft.js';
+import type { PrintRequest } from './request.js';
+import { assertUnambiguous, isReproducible, withSecrets } from './secrets.js';
+
+/** The tasks to print, and where the instructor keeps them. */
+export interface SheetSource {
+  readonly list: TaskList;
+  readonly home: SheetHome;
+  /** The file that records each student's variant, if there is a place for one. */
+  readonly recordPath: string | undefined;
+}
+
+/** What gives the same tasks again, for the key and the grading. */
+export type SheetHome =
+  /** The assignment file that the command line names. */
+  | { readonly kind: 'file'; readonly path: string; readonly file: AssignmentFile }
+  /** An assignment file next to the output, which this run is going to write. */
+  | ({ readonly kind: 'draft' } & AssignmentDraft)
+  /** The command line itself, which leaves nothing to chance. */
+  | { readonly kind: 'options' }
+  /** Nothing, so the instructor is told which options to add. */
+  | { readonly kind: 'none' };
+
+/**
+ * Reads the tasks in the assignment file at `path`.
+ * @throws CommandError
+ */
+export async function sourceFromFile(
+  context: Context,
+  path: string,
+  typed: AssignmentOptions,
+  request: PrintRequest,
+): Promise<SheetSource> {
+  const { files } = context;
+  const file = await readAssignmentFile(context, path);
+  const list = savedTaskList(context, path, file, typed);
+  await assertWritable(files, request);
+
+  // Only the field "worksheet" can name a record, and a file without it has no variants.
+  const takesRecord = file.fields.worksheet && path !== '-' && (await isTableFile(files, path));
+  const stem = takesRecord ? path.replace(/(?:\.assignment)?\.json$/i, '') : undefined;
+  const recordPath = list.students.savedRoster ?? recordPathOf(stem);
+  return { list, home: { kind: 'file', path, file }, recordPath };
+}
+
+/**
+ * Builds the tasks that the options describe.
+ * @throws CommandError
+ */
+export async function sourceFromOptions(
+  { files, isScenario }: Context,
+  options: AssignmentOptions,
+  request: PrintRequest,
+): Promise<SheetSource> {
+  assertUnambiguous(options, request);
+  await assertWritable(files, request);
+
+  const stem = await stemOf(files, request);
+  const recordPath = recordPathOf(stem);
+  if (isReproducible(options)) {
+    return { list: typedTaskList(options), home: { kind: 'options' }, recordPath };
+  }
+  // A scenario must neither depend on the files of an earlier run, nor leave a secret behind.
+  if (stem === undefined || isScenario) {
+    return { list: typedTaskList(withSecrets(options)), home: { kind: 'none' }, recordPath };
+  }
+
+  const path = `${stem}.assignment.json`;
+  const { list, draft } = await draftAssignment(files, options, path, recordPath);
+  return { list, home: { kind: 'draft', ...draft }, recordPath };
+}
+
+/**
+ * The start of the names of the instructor's files, which is never inside the `--split` folder.
+ * Undefined if the output has no name to derive one from.
+ */
+async function stemOf(files: Files, { output, split }: PrintRequest): Promise<string | undefined> {
+  const folder = split && `${resolve(files.directory, split)}${sep}`;
+  const isHandedOut = folder && resolve(files.directory, output).startsWith(folder);
+  if (output !== '-' && !isHandedOut && (await isTableFile(files, output)))
+    return output.slice(0, output.length - extname(output).length);
+
+  if (split === undefined || /^\.{0,2}$/.test(basename(split))) return undefined;
+  return split.replace(/[/\\]+$/, '');
+}
+
+function recordPathOf(stem: string | undefined): string | undefined {
+  return stem && `${stem}-roster.csv`;
+}
+
+async function assertWritable(files: Files, { output }: PrintRequest): Promise<void> {
+  if (output !== '-') await files.assertWritable(output);
+}
