@@ -47,6 +47,11 @@ describe('--exercises with sizes', () => {
     expect(await totalsOfKey(written)).toEqual([12, 12]);
   });
 
+  test('gives an exercise with f=2 two rounds, even if the worksheet has -r 1', async () => {
+    const { stdout } = await graded({}, 'worksheet --exercises witness,witness:f=2 -r 1');
+    expect(stdout.match(/f=\d, \d round/g)).toEqual(['f=1, 1 round', 'f=2, 2 round']);
+  });
+
   test.each([
     ['witness:f=3', 'n=5 f=3 rounds=3'],
     ['witness:f=2:rounds=1', 'n=4 f=2 rounds=1'],
