@@ -75,7 +75,7 @@ test.each([
   expect(text('out/Ada.md').includes('Note:')).toBe(hasNote);
 });
 
-test('the hint for --partial leads to partial credit', async () => {
+test('--partial gives partial credit with a version 1 file, as its field does', async () => {
   const exercises = ['witness', 'missing'];
   const sheet = { seed: 7, edition: 2, processes: 3, faulty: 1, exercises };
   const filesWith = (worksheet: object) => ({
@@ -84,8 +84,8 @@ test('the hint for --partial leads to partial credit', async () => {
     'in/Ada/answer2.chain': TWO,
   });
 
-  const { stderr } = await graded(filesWith(sheet), 'grade hw.json in --partial');
-  expect(stderr).toContain('set "partial": true under "worksheet" in hw.json');
+  const typed = await graded(filesWith(sheet), 'grade hw.json in --partial');
+  expect(typed.points).toEqual({ Ada: [0.67, 1] });
   const { points } = await graded(filesWith({ ...sheet, partial: true }), 'grade hw.json in');
   expect(points).toEqual({ Ada: [0.67, 1] });
 });

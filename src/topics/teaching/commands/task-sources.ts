@@ -48,7 +48,7 @@ export function savedTaskList(
   const open = worksheet === undefined ? ['first', 'firstProcess'] : [];
   const fixed = FIXED_OPTIONS.filter((name) => name in typed && !open.includes(name));
   if (fixed.length > 0) {
-    throw usageError(`${path} already determines ${flagsOf(fixed)}`, fixedOptionsHint(path, fixed));
+    throw usageError(`${path} already determines ${flagsOf(fixed)}`, fixedOptionsHint(fixed));
   }
 
   const roster = worksheet?.roster;

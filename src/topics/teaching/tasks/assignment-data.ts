@@ -19,7 +19,7 @@ export interface AssignmentData {
   readonly version: 1 | 2;
   /** Missing only if there is a worksheet. */
   readonly title?: string | undefined;
-  readonly worksheet?: SavedSheet & ExercisesInVersion1;
+  readonly worksheet?: (SavedSheet & ExercisesInVersion1) | undefined;
   readonly first?: number;
   readonly hints?: FeedbackHints;
   readonly parts: readonly TaskEntry[];

@@ -51,13 +51,19 @@ export function entriesOf({
   count = exercises.length,
   points = [1],
 }: ExerciseChoice): readonly ExerciseEntry[] | { readonly pointsFault: string } {
-  if (![1, exercises.length, count].includes(points.length)) {
-    return { pointsFault: `has ${points.length} numbers, but needs 1 or ${count}` };
-  }
+  const fault = points.length === exercises.length ? undefined : pointsFault(points, count);
+  if (fault) return { pointsFault: fault };
+
   return Array.from({ length: count }, (_, i) => ({
     ...exercises[i % exercises.length]!,
     points: points[i % points.length],
   }));
+}
+
+/** Says why these points are neither one number for all `count` tasks nor one for each. */
+export function pointsFault(points: readonly number[], count: number): string | undefined {
+  if (points.length === 1 || points.length === count) return undefined;
+  return `has ${points.length} numbers, but needs ${count === 1 ? 1 : `1 or ${count}`}`;
 }
 
 /**

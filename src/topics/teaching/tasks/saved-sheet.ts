@@ -18,7 +18,8 @@ export interface SavedSheet {
   readonly difficulty?: Difficulty;
   readonly first?: number;
   readonly firstProcess?: number;
-  readonly partial?: true;
+  /** Only the option can be false. The file then has no such field. */
+  readonly partial?: boolean | undefined;
   readonly variants?: number;
   /** The path of the roster, relative to the assignment file. */
   readonly roster?: string;

@@ -4,17 +4,25 @@ import type { TaskList } from '../../tasks/task-list.js';
 import { readAssignmentFile } from '../assignment-file.js';
 import type { AssignmentOptions } from '../sheet-options.js';
 import { savedTaskList } from '../task-sources.js';
+import { type PlannedScoring, rescore } from './new-scoring.js';
 import type { GradeOptions } from './options.js';
 import { type SheetDoubts, seedTasks } from './seed-tasks.js';
 
 /** What one run of `grade` is asked to do. */
-export interface GradingJob {
+export interface GradingJob extends GradedTasks {
   /** The assignment's file or seed, as it was typed. */
   readonly sheet: string;
-  readonly list: TaskList;
-  /** Set if the tasks come from a seed. */
-  readonly doubts: SheetDoubts | undefined;
   readonly options: GradeOptions;
+}
+
+interface GradedTasks {
+  readonly list: TaskList;
+  /** Set if there is no assignment file. */
+  readonly doubts?: SheetDoubts;
+  /** Set if the options change the scoring in the assignment file. */
+  readonly scoring?: PlannedScoring | undefined;
+  /** What the instructor must know about the options. */
+  readonly note?: string | undefined;
 }
 
 /**
@@ -27,11 +35,23 @@ export async function openJob(
   typed: GradeOptions & AssignmentOptions,
 ): Promise<GradingJob> {
   const isSeed = /^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet));
-  const { list, doubts } = isSeed
-    ? seedTasks(Number(sheet), typed)
-    : {
-        list: savedTaskList(context, sheet, await readAssignmentFile(context, sheet), typed),
-        doubts: undefined,
-      };
-  return { sheet, list, doubts, options: { ...typed, ...list.students, language: list.language } };
+  const tasks = isSeed ? seedTasks(Number(sheet), typed) : await fileTasks(context, sheet, typed);
+
+  const { students, language } = tasks.list;
+  return { ...tasks, sheet, options: { ...typed, ...students, language } };
+}
+
+async function fileTasks(
+  context: Context,
+  path: string,
+  typed: GradeOptions & AssignmentOptions,
+): Promise<GradedTasks> {
+  const { partial, points, ...others } = typed;
+  const saved = await readAssignmentFile(context, path);
+  const { file, scoring, note } = await rescore(context, path, saved, {
+    partial,
+    points,
+    single: typed.single,
+  });
+  return { list: savedTaskList(context, path, file, others), scoring, note };
 }

@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type Files, unwritable } from '../../../../commands/framework/host/files.js';
 import { type Gradebook, withGradeWarnings } from '../../grading/grade.js';
+import type { ClassAssignment } from './class-assignment.js';
 import { type PlannedFeedback, planFeedback } from './feedback-files.js';
 import { planFilled } from './filled-gradebook.js';
-import type { ClassAuthors } from './load-authors.js';
-import type { GradeOptions } from './options.js';
+import type { PlannedScoring } from './new-scoring.js';
 import type { PlannedTable } from './recorded-table.js';
 import { regrade, tablePaths } from './regrade.js';
 import { planTable } from './save-table.js';
@@ -20,6 +20,8 @@ export interface GradingPlan {
   readonly table: PlannedTable | undefined;
   /** The saved decisions on authors, if this run adds to them. */
   readonly authors: PlannedTable | undefined;
+  /** The assignment file, if this run changes its scoring. */
+  readonly scoring: PlannedScoring | undefined;
 }
 
 /**
@@ -28,11 +30,12 @@ export interface GradingPlan {
  */
 export async function planGrading(
   context: Context,
+  job: ClassAssignment,
   computed: Gradebook,
-  { update: authors }: ClassAuthors,
-  options: GradeOptions,
 ): Promise<GradingPlan> {
   const { files } = context;
+  const { options, scoring } = job;
+  const authors = job.authors.update;
   const paths = await tablePaths(files, options);
   const regraded = await regrade(context, computed, paths);
 
@@ -48,8 +51,15 @@ export async function planGrading(
   const warned = withGradeWarnings(regraded.book, feedback?.message, filled?.message);
   const table = await planTable(files, { ...regraded, book: warned }, paths);
 
-  assertDistinct(files, [options.feedback, filled?.path, table?.path, authors?.path]);
-  return { book: withGradeWarnings(warned, table?.message), feedback, filled, table, authors };
+  assertDistinct(files, [
+    options.feedback,
+    filled?.path,
+    table?.path,
+    authors?.path,
+    scoring?.path,
+  ]);
+  const book = withGradeWarnings(warned, table?.message);
+  return { book, feedback, filled, table, authors, scoring };
 }
 
 function assertDistinct({ directory }: Files, outputs: readonly (string | undefined)[]): void {

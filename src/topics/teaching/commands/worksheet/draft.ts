@@ -40,13 +40,14 @@ export async function draftAssignment(
   const options = withEarlierSettings(typed, earlier);
   const typedList = typedTaskList(options);
   const roster = options.roster && recordPath && relativeTo(target.path, recordPath);
+  const keepsPoints = typed.points === undefined;
   const data: AssignmentData = {
     ...HEADER,
     ...earlier?.fields,
     version: 2,
     title: options.title,
     worksheet: savedSheetOf(options, roster),
-    parts: mergeEntries(earlier?.entries ?? [], typedEntries(options)),
+    parts: mergeEntries(earlier?.entries ?? [], typedEntries(options), { keepsPoints }),
   };
   const draft = { target, earlier, data };
   if (earlier === undefined) return { list: typedList, draft };
@@ -56,13 +57,18 @@ export async function draftAssignment(
   return { list: taskListOf(tasks, options), draft };
 }
 
-/** A rerun keeps the secrets, and the title unless it is given another. */
+/** A rerun keeps the secrets, and the title and partial credit unless it is given others. */
 function withEarlierSettings(
   typed: AssignmentOptions,
   earlier: AssignmentFile | undefined,
 ): AssignmentOptions {
   const { worksheet, title } = earlier?.fields ?? {};
-  return { ...withSecrets(typed, worksheet), title: typed.title ?? title };
+  const isPartial = typed.partial ?? worksheet?.partial;
+  return {
+    ...withSecrets(typed, worksheet),
+    title: typed.title ?? title,
+    partial: isPartial || undefined,
+  };
 }
 
 /** The defaults are saved too, so that a later release may change them. */
