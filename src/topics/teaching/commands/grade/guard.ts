@@ -17,6 +17,8 @@ export interface GuardedOutput {
   readonly content: string | Uint8Array;
   /** The file whose permissions it gets, if those are not its own. */
   readonly like?: string;
+  /** For an input that is edited: the bytes that were read, which it must still hold. */
+  readonly original?: Uint8Array;
   /** Whether its folder is handed out to students, and so must not get any copies. */
   readonly isHandedOut?: boolean;
   /** Is called before the file is replaced, if no copy of it could be made. It may throw. */
@@ -45,7 +47,7 @@ export class Guard {
    * @throws CommandError
    */
   async write(output: GuardedOutput): Promise<void> {
-    const { path, content, like } = output;
+    const { path, content, like, original } = output;
     const bytes = typeof content === 'string' ? bytesOf(content) : content;
 
     try {
@@ -60,7 +62,9 @@ export class Guard {
       await output.onCopyFailure();
     }
 
-    await this.files.write(path, (sink) => sink.write(bytes), { like });
+    await (original === undefined
+      ? this.files.write(path, (sink) => sink.write(bytes), { like })
+      : this.files.replace(path, original, bytes));
   }
 
   async #keepCopy(output: GuardedOutput, bytes: Uint8Array): Promise<void> {
