@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -20,4 +20,19 @@ test('a rerun that cannot write its worksheet leaves the assignment file as it w
   expect(run('ulimit -f 8; "$0" "$1" worksheet -o hw.html -n 5')).toBe(2);
   expect(saved()).toBe(before);
   expect(readdirSync(cwd).sort()).toEqual(['hw.assignment.json', 'hw.html']);
+});
+
+test('grade saves a new scoring in the file that it reads, and keeps the file private', () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'sameview-rerun-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const script = `
+    "$0" "$1" worksheet -o hw.html && chmod 600 hw.assignment.json &&
+    "$0" "$1" worksheet hw.assignment.json --solution --format form --split in &&
+    "$0" "$1" grade hw.assignment.json in --partial`;
+  expect(spawnSync('sh', ['-c', script, process.execPath, PROGRAM], { cwd }).status).toBe(0);
+
+  const file = join(cwd, 'hw.assignment.json');
+  const copy = join(cwd, '.sameview-backups/1/hw.assignment.json');
+  expect(readFileSync(file, 'utf8')).toContain('"partial": true');
+  expect([file, copy].map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o600]);
 });

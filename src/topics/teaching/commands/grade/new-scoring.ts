@@ -10,7 +10,7 @@ import { type Scoring, withScoring } from '../../tasks/scoring.js';
 import { isNamedPart } from '../../tasks/task-list.js';
 import { assignmentOf } from '../assignment-file.js';
 import { BACKUP_FOLDER, type Guard } from './guard.js';
-import { bytesAt, writeRecorded } from './recorded-table.js';
+import { backUp, bytesAt } from './recorded-table.js';
 
 /** An assignment file with the typed scoring, which is saved if the grading succeeds. */
 export interface PlannedScoring {
@@ -73,34 +73,22 @@ function unaffectedNote({ entries, tasks }: AssignmentFile, flags: string): stri
  * fails, as it does in a course's read-only folder.
  */
 export async function saveScoring(
-  system: System,
+  { files }: System,
   guard: Guard,
-  scoring: PlannedScoring,
+  { path, original, edited, flags }: PlannedScoring,
 ): Promise<string> {
-  const { path, edited, flags } = scoring;
+  let backup: string | undefined;
+  const onCopyFailure = async (): Promise<void> => {
+    backup = await backUp(files, path);
+  };
+
   try {
-    await assertReplaceable(system, scoring);
-    const planned = { path, table: edited, record: undefined, backup: undefined, message: '' };
-    const backupNote =
-      (await writeRecorded(system, guard, planned)) ?? `The previous file is in ${BACKUP_FOLDER}.`;
-    return `Saved ${flags} in ${path}. ${backupNote}`;
+    if (original === undefined) throw unwritable(path, 'it is not a regular file');
+    await guard.write({ path, content: edited, original, onCopyFailure });
+    return `Saved ${flags} in ${path}. The previous file is in ${backup ?? BACKUP_FOLDER}.`;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const reason = error.diagnostic.message;
     return `The scoring was not saved (${reason}), so a regrade needs ${flags} too.`;
   }
-}
-
-/** @throws CommandError */
-async function assertReplaceable(
-  { files }: System,
-  { path, original }: PlannedScoring,
-): Promise<void> {
-  if (original === undefined) throw unwritable(path, 'it is not a regular file');
-  await files.assertWritable(path);
-
-  const current = await bytesAt(files, path);
-  const isUnchanged =
-    current?.length === original.length && current.every((byte, i) => byte === original[i]);
-  if (!isUnchanged) throw unwritable(path, 'it was changed during the grading');
 }
