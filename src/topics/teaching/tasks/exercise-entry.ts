@@ -13,8 +13,8 @@ import {
   SHEET_LIMITS,
 } from '../exercise-types.js';
 import { MAX_BIVALENT_PROCESSES } from '../exercises/bivalent.js';
-import type { SheetSettings } from './saved-sheet.js';
 import type { SheetTask } from './task-list.js';
+import type { SheetSettings } from './task-list-of.js';
 
 /** An item of `--exercises`, which is also how an assignment file lists it among its `parts`. */
 export interface ExerciseEntry {

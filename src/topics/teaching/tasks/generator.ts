@@ -3,7 +3,7 @@ import { Random } from '../../../support/random.js';
 import { DEFAULT_EDITION, type ExerciseRules, rulesOf } from '../editions.js';
 import type { Difficulty } from '../exercise.js';
 import { saltedSeed } from '../salted-seed.js';
-import type { SheetSettings } from './saved-sheet.js';
+import type { SheetFields } from './saved-sheet.js';
 
 /** What determines the generated exercises, apart from their types and sizes. */
 export interface GeneratorSettings {
@@ -29,7 +29,7 @@ interface RandomStreams {
 }
 
 /** Resolves the seed and the salt into random streams, and the edition into rules. */
-export function generatorOf(settings: SheetSettings): GeneratorSettings {
+export function generatorOf(settings: SheetFields): GeneratorSettings {
   const { seed = 0, salt, edition = DEFAULT_EDITION } = settings;
   const { strategy = 'textbook', difficulty = 'medium' } = settings;
 

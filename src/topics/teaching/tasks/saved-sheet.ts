@@ -4,7 +4,6 @@ import { LATEST_EDITION } from '../editions.js';
 import { DIFFICULTIES, type Difficulty } from '../exercise.js';
 import { EXERCISE_NAMES, SHEET_LIMITS } from '../exercise-types.js';
 import { LANGUAGES } from '../texts/languages.js';
-import type { RosterChoice } from './task-list.js';
 
 /** The field `worksheet` of an assignment file. Each field has the name of its option. */
 export interface SavedSheet {
@@ -32,10 +31,8 @@ export interface SavedSheet {
   readonly valueNames?: readonly string[];
 }
 
-/** What the tasks share, under the names that options and assignment files use. */
-export type SheetSettings = {
-  readonly [Field in keyof SavedSheet]?: SavedSheet[Field] | undefined;
-} & RosterChoice & { readonly title?: string | undefined };
+/** The same fields as options, any of which may be missing. */
+export type SheetFields = { readonly [Field in keyof SavedSheet]?: SavedSheet[Field] | undefined };
 
 const TEXT = { type: 'string' };
 const NON_EMPTY_TEXT = { type: 'string', minLength: 1 };

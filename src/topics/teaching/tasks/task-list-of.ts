@@ -1,7 +1,10 @@
 import type { FeedbackHints } from '../grading/assignment.js';
 import { generatorOf } from './generator.js';
-import type { SheetSettings } from './saved-sheet.js';
-import type { SheetTask, TaskList } from './task-list.js';
+import type { SheetFields } from './saved-sheet.js';
+import type { RosterChoice, SheetTask, TaskList } from './task-list.js';
+
+/** What the tasks share, under the names that options and assignment files use. */
+export type SheetSettings = SheetFields & RosterChoice & { readonly title?: string | undefined };
 
 /** What only an assignment file can say. */
 export interface FileSettings {

@@ -23,7 +23,7 @@ export interface SavePlan {
   /** The record of each student's variant. */
   readonly record?: PlannedRecord | undefined;
   /** An existing assignment file that gets the field `roster`, because it names no record yet. */
-  readonly rosterField?: RosterField | undefined;
+  readonly rosterReference?: RosterReference | undefined;
 }
 
 export interface PlannedAssignment extends AssignmentDraft {
@@ -36,7 +36,7 @@ export interface PlannedRecord {
   readonly table: string;
 }
 
-export interface RosterField {
+export interface RosterReference {
   /** The path of the assignment file. */
   readonly path: string;
   readonly file: AssignmentFile;
@@ -58,8 +58,8 @@ export function planSaving(
     case 'file': {
       const { path, file } = home;
       const lacksField = recordPath !== undefined && list.students.savedRoster === undefined;
-      const rosterField = lacksField ? { path, file, recordPath } : undefined;
-      return { when: 'after', record, rosterField };
+      const rosterReference = lacksField ? { path, file, recordPath } : undefined;
+      return { when: 'after', record, rosterReference };
     }
     case 'draft':
       return { ...planDraft(home, list, request, shell), record };

@@ -6,7 +6,7 @@ import { jsonDocument } from '../../../../support/text/json.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import { flagsOf, relativeTo } from '../assignment-file.js';
 import { backUp, hasOtherRows } from '../grade/recorded-table.js';
-import type { PlannedAssignment, PlannedRecord, RosterField, SavePlan } from './save-plan.js';
+import type { PlannedAssignment, PlannedRecord, RosterReference, SavePlan } from './save-plan.js';
 
 /** What to say about a file that was saved, and where its previous contents are now. */
 interface SavedFile {
@@ -23,7 +23,7 @@ export async function save(context: Context, plan: SavePlan): Promise<readonly s
   const { files } = context;
   const assignment = plan.assignment && (await saveAssignment(context, plan.assignment));
   const record = plan.record && (await saveRecord(files, plan.record));
-  if (plan.rosterField) await setRoster(files, plan.rosterField);
+  if (plan.rosterReference) await setRoster(files, plan.rosterReference);
 
   // The backup is for the worksheets that were handed out, so it needs their variants too.
   const earlier = plan.assignment?.earlier;
@@ -59,7 +59,7 @@ async function saveRecord(files: Files, { path, table }: PlannedRecord): Promise
   return { note: visible(`${path} records each student's variant.${backupNote}`), backup };
 }
 
-async function setRoster(files: Files, { path, file, recordPath }: RosterField): Promise<void> {
+async function setRoster(files: Files, { path, file, recordPath }: RosterReference): Promise<void> {
   const worksheet = { ...file.fields.worksheet, roster: relativeTo(path, recordPath) };
   const edited = bytesOf(jsonDocument({ ...file.fields, worksheet }));
   await files.replace(path, await files.readWhole(path), edited);
