@@ -55,3 +55,26 @@ test.each(['2E+11', '1.23E+11'])('the student number %s has lost digits', async 
     diagnostic: { message: expect.stringContaining('lost digits'), at: { line: 2 } },
   });
 });
+
+test.each([
+  ['a name', 'name,login\n"Ann Quill,ann\n"Bob Reed",bob\n"Cy Stone",cy\n', 2],
+  ['a name, up to a stray one', 'name,login\nAl,al\n"Ann Quill,ann\nBob Reed",bob\n', 3],
+  ['a number, up to a stray one', 'name,number\nAnn,"1\nBob,2"\nCy,3\n', 2],
+  ['a remark', 'name,remark\nAnn,"late\nBob,"ill"\nCy,\n', 2],
+  ['the header', 'name,"remark\n"Ann",late\nBob,ill\n', 1],
+])('a quotation mark that is left open in %s is reported on its line', async (_, text, line) => {
+  const table = await readTable(Buffer.from(text));
+  expect(table.kind === 'table' ? rosterOf(table, undefined) : table).toMatchObject({
+    diagnostic: { message: expect.stringContaining('is not closed'), at: { line } },
+  });
+});
+
+test.each([
+  ['name,login\nRobert "Bob" Reed,bob\n', 'Robert "Bob" Reed'],
+  ['name,login\n"Bob" Reed,bob\n', '"Bob" Reed'],
+  ['number, name, login\n1, "Quill, Ann", ann\n', 'Quill, Ann'],
+  ['number\tlogin\tname\n1\t\t "Quill, Ann"\n', 'Quill, Ann'],
+  ['name,remark\nAnn,"""Late"",\nshe says"\n', 'Ann'],
+])('the roster %j lists %j', async (text, name) => {
+  expect(rosterOf(await tableOf(text), undefined)).toMatchObject({ students: [{ name }] });
+});

@@ -4,7 +4,7 @@ import type { Submission } from '../submissions/submission.js';
 import { finderOf } from './matching.js';
 import type { Roster } from './roster.js';
 import { foldCase, type Student } from './student.js';
-import { cellOf, rowFault, type SavedRow, type SavedTable } from './table.js';
+import { cellOf, openQuoteFault, rowFault, type SavedRow, type SavedTable } from './table.js';
 
 /** The instructor's decisions on who wrote a submission. Undefined means no one on the roster. */
 export type AuthorOverrides = ReadonlyMap<Submission, Student | undefined>;
@@ -45,6 +45,11 @@ export function authorsFileOf(
   if (header === undefined || submission < 0 || student < 0) {
     const hint = `start with the header row "${AUTHORS_HEADER.join()}"`;
     return rowFault(header, 'a column is missing', hint);
+  }
+
+  const swallowedRows = openQuoteFault(rows, (_, column) => [submission, student].includes(column));
+  if (swallowedRows) {
+    return swallowedRows;
   }
 
   const find = finderOf(roster.students);

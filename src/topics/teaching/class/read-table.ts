@@ -5,7 +5,13 @@ import { Reading } from '../../../support/input/reading.js';
 import { decodeSavedText, notText } from './decode-text.js';
 import { moodleWorksheet } from './moodle-worksheet.js';
 import { isKnownColumn } from './roster.js';
-import { MAX_STUDENTS, type SavedRow, type SavedTable } from './table.js';
+import {
+  MAX_STUDENTS,
+  openQuoteFault,
+  quotedCell,
+  type SavedRow,
+  type SavedTable,
+} from './table.js';
 
 /** Maximum number of rows, including empty ones. */
 const MAX_ROWS = 3 * MAX_STUDENTS;
@@ -37,6 +43,9 @@ export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid
 
   const hasOneColumn = width <= 1;
   const { rows, end } = await parseRows(text, hasOneColumn ? NO_SEPARATOR : separator, MAX_ROWS);
+  const swallowedRows = openQuoteFault(rows, (cell) => hasStrayQuote(cell, text));
+  if (swallowedRows) return swallowedRows;
+
   const at = { line: (rows.at(-1)?.line ?? 0) + 1, column: 1 };
   if (end === 'open-quote') {
     return invalid('format.syntax', at, 'a quotation mark in this row is never closed');
@@ -45,6 +54,11 @@ export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid
     return invalid('format.too-long', at, `a table is limited to ${MAX_STUDENTS} students`);
   }
   return { kind: 'table', separator: hasOneColumn ? ',' : separator, rows };
+}
+
+/** If a cell goes on after its closing quotation mark, the parser keeps the opening one. */
+function hasStrayQuote(cell: string, text: string): boolean {
+  return cell.startsWith('"') && !text.includes(quotedCell(cell));
 }
 
 async function decodeTable(bytes: Uint8Array): Promise<Decoded | Invalid> {
@@ -109,6 +123,7 @@ async function parseRows(text: string, separator: string, limit: number): Promis
   try {
     parse(text, {
       delimiter: separator,
+      ltrim: true,
       record_delimiter: '\n',
       relax_column_count: true,
       relax_quotes: true,

@@ -17,6 +17,7 @@ import {
   cellOf,
   dialectFor,
   MAX_STUDENTS,
+  openQuoteFault,
   rowFault,
   type SavedRow,
   type SavedTable,
@@ -66,6 +67,9 @@ export function rosterOf(
   const fields = headerRow.cells.map((it, i) =>
     moodleStudents && i === 0 ? undefined : fieldOf(it, layout),
   );
+  const swallowedRows = openQuoteFault(rows, (_, column) => fields[column] !== undefined);
+  if (swallowedRows) return swallowedRows;
+
   const all = rows.map((row, i) => ({
     ...entryOf(withoutPrefixes(row, layout), fields),
     ...moodleStudents?.[i],

@@ -22,6 +22,29 @@ export function rowFault(row: SavedRow | undefined, message: string, hint?: stri
   return invalid('format.schema', { line: row?.line ?? 1, column: 1 }, message, hint);
 }
 
+/**
+ * Rejects the first cell that spans lines, among those that `isSuspect` selects. A quotation mark
+ * that is never closed extends its cell to the next one in the file, and so swallows rows.
+ */
+export function openQuoteFault(
+  rows: readonly SavedRow[],
+  isSuspect: (cell: string, column: number) => boolean,
+): Invalid | undefined {
+  for (const { line, cells } of rows) {
+    const column = cells.findIndex((cell, i) => cell.trim().includes('\n') && isSuspect(cell, i));
+    if (column < 0) continue;
+
+    const laterLines = cells.slice(column).join('').split('\n').length - 1;
+    return invalid(
+      'format.syntax',
+      { line: line - laterLines, column: 1 },
+      `the quotation mark in column ${column + 1} is not closed on this line`,
+      'add the closing quotation mark, or remove the line break from the cell',
+    );
+  }
+  return undefined;
+}
+
 /** A cell's text, without the leading apostrophe that stops it from being read as a formula. */
 export function cellOf({ cells }: SavedRow, column = -1): string {
   return (cells[column] ?? '')
@@ -34,8 +57,12 @@ export function cellOf({ cells }: SavedRow, column = -1): string {
 /** Writes cells verbatim. The byte-order mark tells Excel that this is UTF-8; Moodle skips it. */
 export function tableFile(rows: readonly (readonly string[])[], separator: string): string {
   const quoted = (it: string) =>
-    /["\n\t;|]/.test(it) || it.includes(separator) ? `"${it.replaceAll('"', '""')}"` : it;
+    /["\n\t;|]/.test(it) || it.includes(separator) ? quotedCell(it) : it;
   return `\ufeff${rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('')}`;
+}
+
+export function quotedCell(cell: string): string {
+  return `"${cell.replaceAll('"', '""')}"`;
 }
 
 /** How a spreadsheet writes CSV, which depends on its locale. */
