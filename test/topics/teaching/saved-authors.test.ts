@@ -31,6 +31,24 @@ test('a regrade keeps the decisions of --authors, and does not rewrite them', as
   expect(second.written).not.toHaveProperty([SAVED]);
 });
 
+test('crediting a submission drops no points, unless it takes them from a student', async () => {
+  const regraded = async (earlier: FileTree, author: string) =>
+    graded({ ...CLASS, ...earlier, a: authors(`owl,${author}`) }, `${LINE} -o g.csv --authors a`);
+  const unmatched = await graded(CLASS, `${LINE} -o g.csv`);
+  const credited = await regraded(unmatched.written, 'Bob');
+  const corrected = await regraded(credited.written, 'Cem');
+
+  expect(credited.totals).toEqual([0, 4, 0]);
+  expect(credited.stdout).not.toContain('dropped');
+  expect(corrected.stdout).toContain('Points have dropped since the last run for Bob (4 to 0).');
+});
+
+test('an open quotation mark does not swallow a decision', async () => {
+  const files = { ...CLASS, a: authors('"fox,1', 'owl",2') };
+  const { stderr } = await graded(files, `${LINE} --authors a`);
+  expect(stderr).toContain('a:2:1: format.syntax: the quotation mark in column 1 is not closed');
+});
+
 test('a new decision wins, and the other rows and columns stay', async () => {
   const saved = 'why;student;submission\n"two\nlines";Dora;fox\nmailed;1;owl\n';
   const files = { ...CLASS, [SAVED]: saved, a: authors('OWL,Cem', '=x,-') };

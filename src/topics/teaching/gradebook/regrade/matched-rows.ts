@@ -55,6 +55,17 @@ function freshResult(assignment: Assignment, student: StudentGrades): FreshResul
   return { ...cell, parts: new Map(parts), comment: firstErrors(assignment, student) };
 }
 
+/** The rows of submissions that were not on the roster, and are now credited to a student. */
+export function creditedRows(
+  rows: readonly MatchedRow[],
+  students: readonly StudentGrades[],
+): readonly MatchedRow[] {
+  const credited = new Set(
+    students.flatMap(({ matches = [] }) => matches.map(({ submission }) => submission.normalize())),
+  );
+  return rows.filter(({ row, student }) => student === undefined && credited.has(row.name));
+}
+
 export function isEdited({ row, edits }: MatchedRow): boolean {
   const { parts, total, comment } = edits;
   return (
