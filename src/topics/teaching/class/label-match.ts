@@ -127,7 +127,7 @@ function partialMatch<S extends Student>(
   index: StudentIndex<S>,
   usage: LabelUsage,
 ): AuthorMatch<S> {
-  const named = namesIn(wordsOf(label).slice(-MAX_WORDS), index);
+  const named = namesIn(label, index);
   const suffixes = loginSuffixesIn(label, index);
   const numbers = numbersIn(label, index).filter((it) => !usage.isCommonWord(it.id[0]!));
   const isUncontested = (mention: Mention<S>, words: readonly string[]) =>
@@ -249,11 +249,9 @@ function numbersIn<S extends Student>(
   );
 }
 
-/** The students whose full name is two or more consecutive words. */
-function namesIn<S extends Student>(
-  words: readonly string[],
-  index: StudentIndex<S>,
-): readonly S[] {
+/** The students whose full name is two or more consecutive words of a label. */
+export function namesIn<S extends Student>(label: string, index: StudentIndex<S>): readonly S[] {
+  const words = wordsOf(label).slice(-MAX_WORDS);
   const runs = words.flatMap((_, from) => words.map((_, to) => words.slice(from, to + 1)));
   const names = runs.filter((it) => it.length > 1).map((it) => it.join(' '));
   return [...new Set(names.flatMap((it) => index.named(it)))];

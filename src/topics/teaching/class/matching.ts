@@ -1,6 +1,6 @@
 import { once } from '../../../support/collections/lazy.js';
-import { type AuthorMatch, type Clue, labelMatcher, preferExact } from './label-match.js';
-import { withoutStrokes } from './strokes.js';
+import { type AuthorMatch, type Clue, labelMatcher, namesIn, preferExact } from './label-match.js';
+import { plainLatin } from './plain-latin.js';
 import type { Student } from './student.js';
 import { StudentIndex, wordsOf } from './student-index.js';
 
@@ -9,6 +9,8 @@ export interface RosterMatch<S> extends AuthorMatch<S> {
   readonly isById?: boolean;
   /** If no student was found, the students with a login or a part of their name in the author's. */
   readonly similar: readonly S[];
+  /** The students whose whole name is in the author's, unless a platform ID rules them out. */
+  readonly named: readonly S[];
 }
 
 /**
@@ -28,20 +30,38 @@ export function matcherOf<S extends Student>(
 
   return (author) => {
     const match = matchAsSpelled(author);
-    if (match.student !== undefined || match.candidates.length > 0) return match;
+    if (match.student !== undefined) return match;
 
-    // Only a name that points to no one is tried without strokes, as in "Soren" for "Søren".
-    const { student, candidates, ...evidence } = plainMatcher()(withPlainName(author));
-    if (student === undefined || candidates.length > 1) return match;
-    return { ...evidence, student: student.original, candidates: [student.original], similar: [] };
+    // The plain spelling decides only if the name points to no one as it is spelled.
+    const plain = withOriginalNames(plainMatcher()(withPlainName(author)));
+    const fitsOneStudent = plain.student !== undefined && plain.candidates.length === 1;
+    if (fitsOneStudent && match.candidates.length === 0) return plain;
+
+    return {
+      ...match,
+      similar: [...new Set([...match.similar, ...plain.similar])],
+      named: [...new Set([...match.named, ...plain.named])],
+    };
   };
 }
 
-function withPlainName<S extends Student>(original: S): Student & { readonly original: S } {
-  return { ...original, name: withoutStrokes(original.name), original };
+type Respelled<S> = Student & { readonly original: S };
+
+function withPlainName<S extends Student>(original: S): Respelled<S> {
+  return { ...original, name: plainLatin(original.name), original };
 }
 
-/** Like `matcherOf`, but a letter with a stroke differs from the plain one. */
+function withOriginalNames<S>(match: RosterMatch<Respelled<S>>): RosterMatch<S> {
+  return {
+    ...match,
+    student: match.student?.original,
+    candidates: match.candidates.map(({ original }) => original),
+    similar: match.similar.map(({ original }) => original),
+    named: match.named.map(({ original }) => original),
+  };
+}
+
+/** Like `matcherOf`, but letters such as ı and ł differ from the plain ones. */
 function spellingMatcher<S extends Student>(
   students: readonly S[],
   authors: readonly Student[],
@@ -55,17 +75,25 @@ function spellingMatcher<S extends Student>(
   );
   const sharesLogins = authors.some((it) => it.logins?.some((id) => index.withId(id).length > 0));
   return (author) => {
-    const match: Omit<RosterMatch<S>, 'similar'> = recordMatch(author, index, sharesLogins) ??
-    matchLabel(author.name);
+    const match = recordMatch(author, index, sharesLogins) ?? matchLabel(author.name);
     const possible = (all: readonly S[]) => all.filter((it) => !isRuledOut(it, author));
     const words = match.student ? [] : wordsOf(author.name);
     return {
       ...match,
       student: match.student && !isRuledOut(match.student, author) ? match.student : undefined,
       similar: possible([...new Set(similarStudents(words, index))]),
+      named: possible(namedStudents(author.name, index)),
     };
   };
 }
+
+/** The students whose whole name is in a label. A number or an initial is too weak a clue. */
+function namedStudents<S extends Student>(label: string, index: StudentIndex<S>): readonly S[] {
+  const oneWordNames = wordsOf(label).filter((word) => NAME_WORD.test(word));
+  return [...namesIn(label, index), ...oneWordNames.flatMap((word) => index.named(word))];
+}
+
+const NAME_WORD = /^\D{2}/;
 
 /** Maximum number of words in a login that is looked for inside a name. */
 const MAX_LOGIN_WORDS = 4;
@@ -78,7 +106,7 @@ function similarStudents<S extends Student>(
   return words.flatMap((word, from) => {
     if (/^\d+$/.test(word)) return [];
     const runs = words.slice(from, from + MAX_LOGIN_WORDS).map((_, i, all) => all.slice(0, i + 1));
-    const named = /^\D{2}/.test(word) ? index.withWord(word) : [];
+    const named = NAME_WORD.test(word) ? index.withWord(word) : [];
     return [...named, ...runs.flatMap((run) => index.withIdWords(run))];
   });
 }
@@ -105,7 +133,7 @@ function recordMatch<S extends Student>(
   author: Student,
   index: StudentIndex<S>,
   sharesLogins: boolean,
-): Omit<RosterMatch<S>, 'similar'> | undefined {
+): Omit<RosterMatch<S>, 'similar' | 'named'> | undefined {
   const { name, number, account, user, logins = [] } = author;
   const ids = [...(number ? [number] : []), ...logins];
   const byPlatform = index.withPlatformId(author);

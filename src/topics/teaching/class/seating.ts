@@ -47,6 +47,7 @@ export function assignSubmissions(
       student,
       candidates: [],
       similar: [],
+      named: [],
       clue: 'authors file',
     };
   });
@@ -55,8 +56,7 @@ export function assignSubmissions(
   const matched = new Set(credited.flat());
   const unmatched = claims.filter((it) => !matched.has(it));
   const suspected = new Set(unmatched.flatMap(candidatesOf));
-  // Unless it is a tie between known students, a submission could be from anyone who seems absent.
-  const anonymous = unmatched.filter((it) => it.candidates.length < 2 && !isFromAuthorsFile(it));
+  const anonymous = unmatched.filter(isAnonymous);
   // A team's folder does not name the members who uploaded nothing.
   const hasTeams = submissions.some(({ files }) => files.some(({ origin }) => origin?.isShared));
   const listed = students.map((student, i) => {
@@ -109,7 +109,8 @@ function claimsOf(
   return submissions.map((submission) => {
     const claim = { submission, ...match(submission.student) };
     const isIdentified = claim.clue === 'number' || claim.clue === 'platform ID';
-    return isIdentified || !hasMisreadName(submission) ? claim : { ...claim, student: undefined };
+    const isReliable = isIdentified || !hasMisreadName(submission);
+    return isReliable ? claim : { ...claim, student: undefined, named: [] };
   });
 }
 
@@ -125,8 +126,14 @@ function isFromAuthorsFile({ clue }: MatchedSubmission): boolean {
   return clue === 'authors file';
 }
 
-function candidatesOf({ candidates, similar }: MatchedSubmission): readonly Student[] {
-  return [...new Set([...candidates, ...similar])];
+/** Whether an unmatched submission could be from anyone who seems absent. */
+function isAnonymous(claim: MatchedSubmission): boolean {
+  const isTie = claim.candidates.length > 1;
+  return !isTie && claim.named.length === 0 && !isFromAuthorsFile(claim);
+}
+
+function candidatesOf({ candidates, named, similar }: MatchedSubmission): readonly Student[] {
+  return [...new Set([...candidates, ...named, ...similar])];
 }
 
 /**
