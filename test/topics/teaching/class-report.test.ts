@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
-import { graded, TWO, WRONG } from './graded.js';
+import { graded, SHEET, TWO, WRONG } from './graded.js';
 
 const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
 const PARTS = [{ name: 'proof', points: 4, model: { n: 3, f: 1, rounds: 1 } }];
@@ -48,11 +48,55 @@ test('the report says only once why the absent students are open', async () => {
 });
 
 test.each([
+  ['Haddad, Fatima (late)', ['Fatima Haddad', 'Fatima Rao']],
+  ['Yilmaz, Emre (late)', ['Emre Yılmaz']],
+  ['Gus (late)', ['Gus']],
+  ['Gus with Yilmaz', ['Emre Yılmaz', 'Gus']],
+  ['Haddad (late)', ['Emre Yılmaz', 'Fatima Haddad', 'Fatima Rao', 'Gus']],
+])('the unmatched folder %j leaves %j open', async (folder, open) => {
+  const r = 'name\nEmre Yılmaz\nFatima Haddad\nFatima Rao\nGus\n';
+  const files = { ...COURSE, r, [`in/${folder}/proof.chain`]: PROOF };
+  const { points } = await graded(files, 'grade hw.json in --roster r');
+  expect(Object.keys(points).filter((name) => points[name]?.[0] === null)).toEqual(open);
+});
+
+test.each(['human', 'github'])(
+  'the %s report has one line per absent student',
+  async (reporter) => {
+    const files = { 'r.csv': COURSE['r.csv'], 'in/Ada/answer2.chain': TWO };
+    const line = `grade 7 in ${SHEET} --roster r.csv --variants 1 --reporter ${reporter}`;
+    expect((await graded(files, line)).stdout.match(/Bob/g)).toHaveLength(1);
+  },
+);
+
+test.each([
+  ['$&\nSee me.', 'See me.'],
+  ['$&. See me.', 'proof: See me.'],
+  ['See me. $&', 'See me.'],
+])('the feedback does not repeat the error in the comment %j', async (edit, comment) => {
+  const files = { ...COURSE, 'in/Ada/proof.chain': PROOF.replace('~p1', '~p2') };
+  const line = 'grade hw.json in -o g.csv --feedback out';
+  const first = await graded(files, line);
+  const table = first.text('g.csv').replace(/proof, line [^"]*/, edit);
+  const { text } = await graded({ ...files, ...first.written, 'g.csv': table }, line);
+
+  expect(text('out/Ada.md').match(/can distinguish/g)).toHaveLength(1);
+  expect(text('out/Ada.md')).toContain(`points\n\n${comment}\n\n## proof`);
+});
+
+test.each([
   ['Lukasz Mueller', ['Łukasz Müller', 'Al Ng'], 'Łukasz Müller'],
   ['berg_soren', ['Søren Berg', 'Al Ng'], 'Søren Berg'],
   ['Đorđe Ilić', ['Dorde Ilic', 'Al Ng'], 'Dorde Ilic'],
   ['soren berg', ['Søren Berg', 'Soren Berg'], 'Soren Berg'],
   ['søren berg', ['Søren Berg', 'Soren Berg'], 'Søren Berg'],
+  ['Emre Yilmaz', ['Emre Yılmaz', 'Al Ng'], 'Emre Yılmaz'],
+  ['Thora Saether', ['Þóra Sæther', 'Al Ng'], 'Þóra Sæther'],
+  ['Guenes Yildiz', ['Güneş Yıldız', 'Al Ng'], 'Güneş Yıldız'],
+  ['Gunes Yildiz', ['Güneş Yıldız', 'Al Ng'], 'Güneş Yıldız'],
+  ['Ivan Petrov', ['Иван Петров', 'Al Ng'], 'Ivan Petrov'],
+  ['张伟', ['章伟', 'Al Ng'], '张伟'],
+  ['Li Mmmdov', ['Əli Məmmədov', 'Al Ng'], 'Li Mmmdov'],
   ['Michal Bialy', ['Michał Bialy', 'Michal Biały'], 'Michal Bialy'],
 ])('the folder %s, with the roster %j, is graded as %s', async (folder, names, student) => {
   const files = {
