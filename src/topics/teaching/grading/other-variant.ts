@@ -1,5 +1,6 @@
 import { executionKey } from '../../../model/notation/same-execution.js';
 import { addToGroup, groupBy } from '../../../support/collections/groups.js';
+import { list } from '../../../support/text/list.js';
 import type { Part } from './assignment.js';
 import { type Grade, NO_CREDIT, simpleMarking } from './grade.js';
 import { fittingAnswers, isForOtherSheet, type Regrade } from './other-sheet.js';
@@ -21,6 +22,9 @@ interface ReviewedGrades {
 
 /** How many variants are graded in full for one student. Several may start alike. */
 const MAX_CANDIDATES = 3;
+
+/** How many variants are tried for single answers, which narrow the choice down much less. */
+const MAX_SINGLE_CANDIDATES = 8;
 
 /**
  * Finds the variant that a student has answered in place of their own. Grading against each variant
@@ -46,27 +50,57 @@ export class VariantFinder {
     const isDoubtful = misses > 1 ? isSheetAnswer : missesExercise;
     const reviewed = (grade: Grade): Grade => (isDoubtful(grade) ? leftOpen(grade) : grade);
     const half = grades.filter(isSheetAnswer).length / 2;
-    for (const index of this.#candidates(grades)) {
-      const exercises = this.variants[index]?.filter(({ isOnSheet }) => isOnSheet) ?? [];
-      const fitting = await fittingAnswers(grades, exercises, regrade);
+    const openings = grades.filter(({ opening }) => opening).length;
+    for (const index of this.#candidates(grades, openings / 2).slice(0, MAX_CANDIDATES)) {
+      const fitting = await fittingAnswers(grades, this.#exercisesOf(index), regrade);
       if (fitting.length <= half) continue;
 
       const fittingVariant = index + 1;
       const review = (grade: Grade): Grade =>
-        fitting.includes(grade) ? answerToVariant(grade, fittingVariant) : reviewed(grade);
+        fitting.includes(grade) ? answerToVariants(grade, [fittingVariant]) : reviewed(grade);
       return { grades: grades.map(review), fittingVariant };
     }
-    return { grades: grades.map(reviewed) };
+
+    const solved = await this.#solvedVariants(grades.filter(missesExercise), regrade);
+    const reviewSingle = (grade: Grade): Grade => {
+      const solvedVariants = solved.get(grade);
+      return solvedVariants
+        ? { ...answerToVariants(grade, solvedVariants), solvedVariants }
+        : reviewed(grade);
+    };
+    return { grades: grades.map(reviewSingle) };
   }
 
-  /** The variants that start like most of the answers that miss, the best one first. */
-  #candidates(grades: readonly Grade[]): readonly number[] {
+  /**
+   * Finds the variants (from 1) in which each answer is right. A single answer can start like
+   * another variant's exercise by a slip, so it is not enough that it fits better.
+   */
+  async #solvedVariants(
+    misses: readonly Grade[],
+    regrade: Regrade,
+  ): Promise<ReadonlyMap<Grade, readonly number[]>> {
+    const solved = new Map<Grade, number[]>();
+    for (const index of this.#candidates(misses, 0).slice(0, MAX_SINGLE_CANDIDATES)) {
+      const others = await regrade(this.#exercisesOf(index));
+      for (const miss of misses) {
+        const other = others.find(({ part }) => part?.name === miss.part?.name);
+        if (other?.status === 'right') addToGroup(solved, miss, index + 1);
+      }
+    }
+    return solved;
+  }
+
+  #exercisesOf(index: number): readonly Part[] {
+    return this.variants[index]?.filter(({ isOnSheet }) => isOnSheet) ?? [];
+  }
+
+  /** The variants that start like more than `threshold` answers that miss, the best one first. */
+  #candidates(grades: readonly Grade[], threshold: number): readonly number[] {
     const keys = grades.flatMap(({ part, opening }) => (opening ? `${part?.name} ${opening}` : []));
     const votes = keys.flatMap((key) => this.#byOpening.get(key) ?? []);
     return [...groupBy(votes, (index) => index)]
-      .filter(([, { length }]) => length > keys.length / 2)
+      .filter(([, { length }]) => length > threshold)
       .sort(([, a], [, b]) => b.length - a.length)
-      .slice(0, MAX_CANDIDATES)
       .map(([index]) => index);
   }
 }
@@ -87,8 +121,13 @@ export function leftOpen(grade: Grade): Grade {
   };
 }
 
-function answerToVariant(grade: Grade, variant: number): Grade {
+/** Returns "variant 2", or "variants 2 and 5". */
+export function variantNames(variants: readonly number[]): string {
+  return `${variants.length > 1 ? 'variants' : 'variant'} ${list(variants.map(String))}`;
+}
+
+function answerToVariants(grade: Grade, variants: readonly number[]): Grade {
   // Students read this message, so it does not say who has that variant.
-  const message = `the answer fits variant ${variant} of this worksheet`;
+  const message = `the answer fits ${variantNames(variants)} of this worksheet`;
   return { ...grade, ...simpleMarking('open', 'submission.other-sheet', message), ...NO_CREDIT };
 }

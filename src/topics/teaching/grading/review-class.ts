@@ -6,11 +6,10 @@ import {
   type Gradebook,
   hasFault,
   labelOf,
-  type StudentGrades,
   simpleMarking,
   withGradeWarnings,
 } from './grade.js';
-import { leftOpen, missesExercise } from './other-variant.js';
+import { leftOpen, missesExercise, variantNames } from './other-variant.js';
 
 /** Leaves the grades open that may be due to the instructor's options, and says what to check. */
 export function reviewClass(book: Gradebook): Gradebook {
@@ -84,15 +83,22 @@ function areMostExplained({ students }: Gradebook): boolean {
 const MAX_OWNERS = 3;
 
 function ownerWarnings({ students }: Gradebook): readonly string[] {
-  const ownersOf = (variant: number): readonly StudentGrades[] =>
-    students.filter((student) => student.variant === variant);
+  const withOwners = (variants: readonly number[]): string => {
+    const owners = students.filter(({ variant = 0 }) => variants.includes(variant));
+    if (owners.length === 0 || owners.length > MAX_OWNERS) return variantNames(variants);
+    const names = list(owners.map((owner) => labelOf(owner)));
+    const verb = variants.length > 1 ? 'belong' : 'belongs';
+    return `${variantNames(variants)}, which ${verb} to ${names}`;
+  };
 
   return students.flatMap((student) => {
-    const { fittingVariant } = student;
-    if (fittingVariant === undefined) return [];
-    const owners = ownersOf(fittingVariant).map((owner) => labelOf(owner));
-    const isNamed = owners.length > 0 && owners.length <= MAX_OWNERS;
-    const whose = isNamed ? `, which belongs to ${list(owners)}` : '';
-    return `${labelOf(student)} has answered variant ${fittingVariant}${whose}.`;
+    const { fittingVariant, grades } = student;
+    const name = labelOf(student);
+    if (fittingVariant !== undefined) {
+      return `${name} has answered ${withOwners([fittingVariant])}.`;
+    }
+    return grades.flatMap(({ part, solvedVariants }) =>
+      solvedVariants ? `${name}'s ${part?.name} fits ${withOwners(solvedVariants)}.` : [],
+    );
   });
 }
