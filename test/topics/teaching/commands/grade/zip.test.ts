@@ -49,6 +49,17 @@ law([fc.uint8Array({ minLength: 1, maxLength: 300 }), anyLevel, fc.nat(), fc.nat
   },
 );
 
+test('an entry has the date and time at which it was packed, in every month', async () => {
+  for (let month = 0; month < 12; month++) {
+    const archive = zipSync(
+      { a: new Uint8Array() },
+      { mtime: new Date(2026, month, 28, 23, 59, 58) },
+    );
+    const [entry] = await zipEntries(archive);
+    expect(entry?.time).toBe(Date.UTC(2026, month, 28, 23, 59, 58) / 1000);
+  }
+});
+
 test('a ZIP64 archive with 64-bit sizes and offsets is unpacked', async () => {
   const archive = longArchive('a.chain', Buffer.from('hello'));
   expect(await unpacked(archive)).toEqual([['a.chain', new Uint8Array(Buffer.from('hello'))]]);
@@ -147,6 +158,7 @@ test('a misread name is matched to the roster only by a student number', async (
     'Müller',
     'Åsa',
   ]);
+  expect(students.find((it) => it.name === 'Élise')).toMatchObject({ points: null });
 });
 
 test('two entries with one name are both read, and reported', async () => {
