@@ -1,6 +1,7 @@
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
 import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { CheckerAnswer } from './checker-answer.js';
@@ -21,7 +22,8 @@ export function describeChain(
     case 'proof':
     case 'unfinished': {
       const { shard, question } = requirement;
-      const proven = { ...checked.verdict, shard, question, statements, hasGoals };
+      const required = metRequirement(requirement, verdict);
+      const proven = { ...checked.verdict, shard, question, statements, hasGoals, required };
       const answer = provenAnswer(file.name, proven, first, why, hints);
       const decision = { kind: 'accepted', model: checked.model, statements, proven } as const;
       return { ...answer, decision };
@@ -31,4 +33,21 @@ export function describeChain(
     case 'undecided':
       return faultAnswer({ kind: 'incomplete', file: file.name, diagnostic: checked.diagnostic });
   }
+}
+
+/** Names what the user has required of a valid chain, unless it has to prove the bound as well. */
+function metRequirement(
+  { from, to, minLinks, shard }: Requirement,
+  { shortfalls }: FinalVerdict,
+): ProvenChain['required'] {
+  if (shard || shortfalls.some(({ kind }) => kind === 'ends')) {
+    return undefined;
+  }
+  if (from !== undefined) {
+    return to === undefined ? 'start' : 'ends';
+  }
+  if (to !== undefined) {
+    return 'end';
+  }
+  return minLinks === undefined ? undefined : 'length';
 }

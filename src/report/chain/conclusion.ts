@@ -42,6 +42,8 @@ export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly statements?: StatementsSummary | undefined;
   /** Whether open goals follow the verdict, which then mentions no problem but consensus. */
   readonly hasGoals?: boolean;
+  /** What the user has asked for instead of the bound, if the chain has it. */
+  readonly required?: 'ends' | 'start' | 'end' | 'length' | undefined;
 };
 
 type ChainEnds = Pick<ProvenChain, 'model' | 'start' | 'end' | 'shard'>;
@@ -57,6 +59,17 @@ export function conclusion(
   proven: ProvenChain,
   { first = 0 } = {},
 ): readonly [result: string, meaning: string] {
+  if (!proven.required || provesBound(proven)) return conclusionOnBound(proven, first);
+
+  const [from, to] = [proven.start, proven.end].map((end) => briefExecution(end, first));
+  return [
+    `a valid chain of ${lengthText(proven)} from ${from} to ${to}.`,
+    `The chain has the required ${proven.required}.`,
+  ];
+}
+
+/** Says that a chain proves the bound, or else what it lacks. */
+function conclusionOnBound(proven: ProvenChain, first: number): readonly [string, string] {
   const { model, links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (proven.statements?.hasArbitraryEnds && !needsStandardValidity(proven)) {
