@@ -42,8 +42,9 @@ describe.each(Object.entries(FORMATS))('a worksheet in %s', (format, [write, cod
     expect(asked.typed).toEqual(
       expect.arrayContaining(['100 p0@1-p2', 'p0@1:p2', '~p1', 'p1.2', ...keywords]),
     );
-    if (format !== 'moodle')
-      expect(asked.typed).toContain('sameview check --claim similar --hints few answer1.chain');
+    // Markdown has the command in a code block.
+    if (format === 'html' || format === 'latex')
+      expect(asked.typed.join()).toContain('sameview check answer1.chain -n 3');
     for (const { words } of [asked, solved])
       expect(words).not.toMatch(/@\d|\.chain|\.txt|sameview check|`|(p\d|<\/sub>|\}\$)\.\d/);
   });

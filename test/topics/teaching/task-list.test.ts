@@ -147,14 +147,14 @@ describe('a file with only parts', () => {
 });
 
 describe('a text', () => {
-  test("replaces a part's sentence, and precedes an exercise's", async () => {
+  test("precedes a part's requirements and an exercise's task", async () => {
     const entries = [
       { exercise: 'witness', text: 'Warm up.' },
       { ...SILENCE, text: 'Hush.' },
     ];
     const sheet = await printed(fileWith(entries, { worksheet: WORKSHEET }));
     expect(sheet).toContain('Warm up. For each link');
-    expect(sheet).toContain('\nHush.\n');
+    expect(sheet).toContain('\nHush. Give a chain');
   });
 
   test.each([

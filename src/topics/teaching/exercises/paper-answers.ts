@@ -1,6 +1,7 @@
 import { fitsBox, type TableCell } from '../../../draw/table/table.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { crashRound } from '../../../model/failures/delivery.js';
+import { formatNumbered } from '../../../model/notation/notation.js';
 import { withGivenFrames } from '../../../report/figure-content/table/table-row.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';
 import type { ExerciseSource, ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
@@ -93,8 +94,10 @@ function witnessLists(
   );
 }
 
-/** An execution without the notation of files. */
+/** An execution in words. Only omissions, which a worksheet does not define, need the notation. */
 function executionWords({ texts }: PaperSource, execution: Execution, names: Names): string {
+  if (execution.omissions?.length) return `\`${formatNumbered(execution, names.first ?? 0)}\``;
+
   const { inputs, crash, noCrash } = texts.paper;
   const values = execution.inputs.map((it) => valueName(names, it)).join(names.values ? ', ' : '');
   const crashes = execution.crashes.map(({ process, round, reaches }) => {

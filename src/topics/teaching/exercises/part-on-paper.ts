@@ -1,18 +1,20 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import { failuresName } from '../../../model/failures/adversary.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { isBinaryCrashModel } from '../../../model/variant.js';
 import type { ExerciseSource, ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
 import { SHEET_LIMITS } from '../exercise-types.js';
 import { type Wording, worded } from '../prose.js';
 import type { SheetTexts } from '../texts/en.js';
 import { MAX_PRINTED_LINKS } from './model-solution.js';
 import { answerRow, describedSteps } from './paper-answers.js';
+import { solutionFigure } from './solution-figure.js';
 
 /** A chain that students find on their own. */
 interface AskedChain {
   readonly from: Execution | undefined;
   readonly to: Execution | undefined;
   readonly solution: ExerciseSteps | undefined;
-  /** The task, given the names of the ends. Empty if the instructor's text replaces it. */
+  /** The task, given the names of the ends. It follows the instructor's text, and may be empty. */
   readonly sentence: (from: string | undefined, to: string | undefined) => string;
 }
 
@@ -27,19 +29,16 @@ const RULED_LINES = 24;
 export function chainOnPaper(source: PaperSource, asked: AskedChain, copy: PaperCopy): PaperTask {
   const { model, texts } = source;
   const { solution } = asked;
-  const isDrawable =
-    failuresName(model) === 'crash' &&
-    (model.values ?? 2) === 2 &&
-    model.n <= SHEET_LIMITS.processes &&
-    model.rounds <= SHEET_LIMITS.rounds;
   const task = taskWithEnds(source, asked);
   if (solution === undefined) {
     return linedTask(task, texts);
   }
 
   const links = solution.length - 1;
-  if (!isDrawable || links > MAX_PRINTED_LINKS) {
-    return { ...linedTask(task, texts), key: [texts.part.longSolution(links)] };
+  if (!isDrawable(model) || links > MAX_PRINTED_LINKS) {
+    const hasOutline = copy.isSolved && isDrawable(model);
+    const outline = hasOutline && { picture: solutionFigure(model, solution, copy.names) };
+    return { ...linedTask(task, texts), ...outline, key: [texts.part.longSolution(links)] };
   }
   const hasFrames = links <= MAX_DRAWN_LINKS;
   const instruction = hasFrames ? texts.part.frames : texts.part.lines;
@@ -51,6 +50,12 @@ export function chainOnPaper(source: PaperSource, asked: AskedChain, copy: Paper
   return hasFrames
     ? { task: wholeTask, ...emptyFrames(source, asked, solution, copy) }
     : linedTask(task, texts);
+}
+
+/** Whether a worksheet's cells can show the executions of this model. */
+export function isDrawable(model: Model): boolean {
+  const fitsCell = model.n <= SHEET_LIMITS.processes && model.rounds <= SHEET_LIMITS.rounds;
+  return fitsCell && isBinaryCrashModel(model);
 }
 
 /** A task that is answered on ruled lines, and has no solution in the key. */
@@ -69,7 +74,7 @@ function taskWithEnds(source: PaperSource, { from, to, sentence }: AskedChain): 
     ...(from ? [{ execution: from, name: 'γ_1', index: 0n, witness: undefined }] : []),
     ...(to ? [{ execution: to, name: 'δ', index: 1n, witness: undefined }] : []),
   ];
-  return (names) => task && `${task} ${describedSteps(source, ends, names)}`.trim();
+  return (names) => `${task} ${describedSteps(source, ends, names)}`.trim();
 }
 
 /** The first execution, if it is given, and then frames. The goal has none of its own. */

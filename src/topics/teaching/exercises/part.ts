@@ -1,14 +1,20 @@
 import type { Execution } from '../../../kernel/model/execution.js';
+import { isUnanimous } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { allPropose } from '../../../model/failures/omissions.js';
+import type { Validity } from '../../../model/problem/problem.js';
+import { isPlainConsensus } from '../../../model/problem/question.js';
 import { modelText } from '../../../model/variant.js';
+import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
 import { once } from '../../../support/collections/lazy.js';
 import type { Exercise, ExerciseSource } from '../exercise.js';
 import { type ChainTask, isAlgorithmTask } from '../grading/assignment.js';
 import { isNamedPart, type PartTask } from '../tasks/task-list.js';
+import type { SheetTexts } from '../texts/en.js';
 import { chainFile, typedExecution } from './chain-steps.js';
 import { MAX_PRINTED_LINKS, modelSolution } from './model-solution.js';
-import { chainOnPaper, linedTask } from './part-on-paper.js';
+import { chainOnPaper, isDrawable, linedTask } from './part-on-paper.js';
+import { solutionFigure } from './solution-figure.js';
 
 type SheetSource = Pick<ExerciseSource, 'texts' | 'firstInChains'>;
 
@@ -17,13 +23,14 @@ export function partExercise(task: PartTask, sheet: SheetSource): Exercise {
   const { part, name, text } = task;
   const { texts } = sheet;
   const isSetElsewhere = text === '';
+  const definition = isAlgorithmTask(part) ? '' : consensusDefinition(part.requirements, texts);
   const withoutForm = (answer: string): Omit<Exercise, 'title'> => ({
     given: '',
-    task: isSetElsewhere ? texts.part.setElsewhere(name) : '',
+    task: isSetElsewhere ? texts.part.setElsewhere(name) : definition,
     questions: [],
     room: 0,
     answer,
-    ...(!isSetElsewhere && { onPaper: () => [linedTask('', texts)] }),
+    ...(!isSetElsewhere && { onPaper: () => [linedTask(definition, texts)] }),
   });
   if (isAlgorithmTask(part)) {
     const handIn = texts.handIn.program(name);
@@ -45,35 +52,41 @@ function chainExercise(
   sheet: SheetSource,
 ): Omit<Exercise, 'title'> {
   const { texts } = sheet;
-  const { requirements } = part;
-  const model = requirements.model as Model;
+  const model = part.requirements.model as Model;
+  const requirements = withImpliedEnd(part.requirements, model);
   const source = { ...sheet, model };
-  const { from, to } = endsOf(part, model);
-  const [start, end] = [from, to].map(
-    (execution) => execution && typedExecution(source, execution),
-  );
-  const form = `${chainFile(source, [])}${start ?? '?'}\n~p? ?\n~p? ${end ?? '?'}\n`;
+  const typed = (execution: Execution | undefined): string =>
+    execution ? typedExecution(source, execution) : '?';
+  const inForm = endsOf(part.requirements, model);
+  const form = `${chainFile(source, [])}${typed(inForm.from)}\n~p? ?\n~p? ${typed(inForm.to)}\n`;
   // Grading builds every worksheet, but needs no solution.
-  const solution = once(() => modelSolution(model, requirements));
+  const solution = once(() => modelSolution(model, part.requirements));
 
+  // The instructor's text replaces the question, but not what the part explicitly requires.
+  const hasOwnText = task.text !== undefined;
+  const { from, to } = hasOwnText ? requirements : endsOf(requirements, model);
   const sentence = (startName: string | undefined, endName: string | undefined): string => {
+    const { claim, links, witnesses } = requirements;
     const sentences = [
-      requirements.claim === 'bound' && texts.part.bound(model.rounds),
-      texts.part.connect(startName, endName, requirements.links),
-      requirements.witnesses && texts.part.witnesses,
+      claim === 'bound' && !hasOwnText && texts.part.bound(model.rounds),
+      consensusDefinition(requirements, texts),
+      (!hasOwnText || from || to || links) && texts.part.connect(startName, endName, links),
+      witnesses && texts.part.witnesses,
     ];
-    return task.text === undefined ? sentences.filter(Boolean).join(' ') : '';
+    return sentences.filter(Boolean).join(' ');
   };
 
   return {
     given: isNamedPart(task) ? '' : `proof ${modelText(model)}`,
-    task: sentence(start && `\`${start}\``, end && `\`${end}\``),
+    task: sentence(from && `\`${typed(from)}\``, to && `\`${typed(to)}\``),
+    solutionPicture(names) {
+      const steps = isDrawable(model) ? solution() : undefined;
+      return steps && solutionFigure(model, steps, names);
+    },
     onPaper: (copy) => [chainOnPaper(source, { from, to, solution: solution(), sentence }, copy)],
     questions: [],
     room: 0,
-    handIn: [texts.handIn.anyLength, part.isPartial && texts.handIn.incomplete]
-      .filter(Boolean)
-      .join(' '),
+    ...(part.isPartial && { handIn: texts.handIn.incomplete }),
     chain: {
       form,
       requirements,
@@ -93,9 +106,29 @@ function chainExercise(
   };
 }
 
+/** What consensus requires, if a part asks for a proof about it. Other problems have a `text`. */
+function consensusDefinition({ claim, model }: ChainRequirements, { part }: SheetTexts): string {
+  const { problem = { validity: 'weak' } } = model as Model;
+  const conditions: Partial<Record<Validity, string>> = part.validity;
+  const validity = conditions[problem.validity];
+  return claim === 'bound' && validity && isPlainConsensus(problem) ? part.consensus(validity) : '';
+}
+
+/**
+ * Adds the other end of a proof that has to run from all inputs 1 to all inputs 0. Given only one
+ * of these, `check` would expect the usual direction.
+ */
+function withImpliedEnd(requirements: ChainRequirements, model: Model): ChainRequirements {
+  const { claim, from, to } = requirements;
+  const isBackwards = (from && isUnanimous(from, 1)) || (to && isUnanimous(to, 0));
+  return claim === 'bound' && model.problem === undefined && isBackwards
+    ? { ...requirements, from: from ?? allPropose(model.n, 1), to: to ?? allPropose(model.n, 0) }
+    : requirements;
+}
+
 /** A proof for consensus with weak validity must connect the two unanimous executions. */
 function endsOf(
-  { requirements: { claim, from, to } }: ChainTask,
+  { claim, from, to }: ChainRequirements,
   model: Model,
 ): Readonly<Record<'from' | 'to', Execution | undefined>> {
   const isWholeProof = claim === 'bound' && !from && !to;

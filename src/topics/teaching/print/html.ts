@@ -5,12 +5,13 @@ import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
 import { hasRightToLeft } from './right-to-left.js';
+import { COMMAND_SIZE, commandLines, type PrintedCommand } from './self-check.js';
 import type { SheetBlock } from './sheet-blocks.js';
 import { themeOf } from './sheet-figure.js';
 import type { SheetStyle } from './sheet-style.js';
 import { frameOf } from './sheet-text.js';
 
-/** The print styles. `pages.ts` estimates the heights that they produce. */
+/** The styles. `pages.ts` estimates the heights that they produce in print. */
 const STYLE = (paper: SheetStyle['paper']) => `
 @page { size: ${paper}; margin: 16mm 18mm }
 :root { color-scheme: light }
@@ -26,6 +27,7 @@ code, pre { font-family: "Liberation Mono", Menlo, Consolas, monospace }
 code, pre { font-variant-ligatures: none }
 code { font-size: 0.9em; line-height: 1; white-space: pre }
 pre { margin: 8px 0 0; padding: 6px 8px; border: 1px solid #999; line-height: 16px }
+.command { line-height: 16px } .command code { font-size: ${COMMAND_SIZE}pt }
 sub, sup { line-height: 0; font-size: 75% }
 .line { display: flex; align-items: end; gap: 0.6em; margin: 0; min-height: ${RULED_LINE}px }
 .line::after { content: ""; flex: 1; min-width: 4cm; border-bottom: 1px solid #999 }
@@ -36,7 +38,22 @@ article + article, .page + .page { break-before: page }
 footer { margin-top: auto; padding-top: 8px }
 .page { display: flex; flex-direction: column }
 @media print { .page { min-height: ${TEXT_HEIGHT[paper]}mm } }
-@media screen { body { margin: 2em auto } pre { overflow-x: auto } }
+@media print { .command span:not(:last-child)::after { content: "\\5c\\a" } }
+@media screen {
+  body { margin: 2em auto; padding: 0 12px; overflow-wrap: break-word }
+  pre, .wide { overflow-x: auto }
+  code { white-space: pre-wrap }
+  .command code { user-select: all }
+  .print-only { display: none }
+}
+@media screen and (max-width: 600px) {
+  body { margin: 1em auto; font-size: 17px; line-height: 1.35 }
+  h1 { font-size: 1.4em } h2 { font-size: 1.15em }
+  .row, .line { flex-wrap: wrap; row-gap: 0 }
+  .row .line { flex-basis: 100% }
+  .command code { font-size: 10pt }
+  svg { max-width: none }
+}
 `;
 
 /** Formats worksheets as one self-contained HTML document. Each worksheet starts a new page. */
@@ -46,6 +63,7 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
   return [
     '<!doctype html>',
     `<html lang="${all[0]!.texts.language}"><head><meta charset="utf-8">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<title>${title}</title><style>${STYLE(style.paper)}</style></head><body>`,
     ...all.flatMap((sheet) => sheetLines(sheet, style)),
     '</body></html>',
@@ -54,7 +72,10 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
 }
 
 function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
-  const { title, facts, fields, preface, foot, isOnEachPage } = frameOf(sheet, style);
+  const { title, facts, fields, preface, continuationNote, foot, isOnEachPage } = frameOf(
+    sheet,
+    style,
+  );
   const filled = fields.map(([name, value]) =>
     value === undefined
       ? `<p class="line">${name}:</p>`
@@ -65,6 +86,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
     `<p>${escapeXml(facts)}</p>`,
     `<div class="row">${filled.join('')}</div></header>`,
     ...preface.map(paragraph),
+    `<div class="print-only">${paragraph(continuationNote)}</div>`,
   ];
   // The page numbers are plain text, because few browsers can restart theirs for each worksheet.
   const pages = pagesOf(sheet, style).flatMap((page, i, { length }) => [
@@ -79,21 +101,33 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
 
 /** Formats an exercise, or a section of a long one. It ends with `room` blank lines to write on. */
 function sectionText(section: PrintedSection, style: SheetStyle): string {
-  const { heading, margin, task, figure, table, lines, words, file, room } = section;
+  const { heading, margin, task, figure, table, lines, words, file, command, room } = section;
   const look = { theme: themeOf(style), isOnOwnPage: true };
   return [
     '<section>',
     heading &&
       `<div class="row"><h2>${label(heading)}</h2><p>${margin.map(isolated).join(' · ')}</p></div>`,
     paragraph(task),
-    ...(figure ? [svg(figure.figure, { ...look, scale: figure.scale })] : []),
-    ...(table.length === 0 ? [] : [tableText(table)]),
+    ...(figure ? [scrollable(svg(figure.figure, { ...look, scale: figure.scale }))] : []),
+    ...(table.length === 0 ? [] : [scrollable(tableText(table))]),
     ...lines.map((line) => `<p class="line"><span>${inline(line)}</span></p>`),
     words.length > 0 ? `<p>${words.map(inline).join('<br>')}</p>` : '',
     ...(file === undefined ? [] : [preformatted(file)]),
+    ...(command.length === 0 ? [] : [commandText(command)]),
     ...Array<string>(room).fill('<p class="line"></p>'),
     '</section>',
   ].join('\n');
+}
+
+/** On a narrow screen, a figure or a table scrolls sideways, so that it stays legible. */
+function scrollable(content: string): string {
+  return `<div class="wide">${content}</div>`;
+}
+
+/** A command is copied from a screen as one line. In print, the styles end each span with a `\`. */
+function commandText(command: PrintedCommand): string {
+  const spans = commandLines(command).map((line) => `<span>${escapeXml(line)}`);
+  return `<p class="command"><code>${spans.join(' </span>')}</span></code></p>`;
 }
 
 /** Escapes a text, and keeps its direction from affecting its neighbours. */

@@ -3,6 +3,7 @@ import { tikz, UNIT } from '../../../draw/render/tikz.js';
 import { formatProse, type Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
+import { COMMAND_SIZE, commandLines, type PrintedCommand } from './self-check.js';
 import type { SheetBlock } from './sheet-blocks.js';
 import { themeOf } from './sheet-figure.js';
 import type { SheetStyle } from './sheet-style.js';
@@ -34,7 +35,10 @@ export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyl
 }
 
 function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
-  const { title, facts, fields, preface, foot, isOnEachPage } = frameOf(sheet, style);
+  const { title, facts, fields, preface, continuationNote, foot, isOnEachPage } = frameOf(
+    sheet,
+    style,
+  );
   const filled = fields.map(
     ([name, value]) =>
       `${tex(name)}: ${value === undefined ? '\\hrulefill\\null' : `\\textbf{${tex(value)}}`}`,
@@ -49,7 +53,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
     `\\section*{${tex(title)}}`,
     `${tex(facts)}\\par\\medskip`,
     `${filled.join('\\qquad ')}\\par\\medskip`,
-    ...preface.flatMap(paragraph),
+    ...[...preface, continuationNote].flatMap(paragraph),
     pages.join(`\n${pageBreak}\n`),
     footer,
   ];
@@ -60,7 +64,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
  * to write on.
  */
 function sectionText(section: PrintedSection, style: SheetStyle): string {
-  const { heading, margin, task, figure, table, lines, words, file, room } = section;
+  const { heading, margin, task, figure, table, lines, words, file, command, room } = section;
   return [
     heading ? '\\par\\bigskip' : '\\par\\smallskip',
     '\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}\\raggedright',
@@ -74,6 +78,7 @@ function sectionText(section: PrintedSection, style: SheetStyle): string {
     ...lines.map((line) => `\\answerline{${inline(line)} }`),
     ...(words.length === 0 ? [] : [`${words.map(inline).join('\\newline\n')}\n`]),
     ...(file === undefined ? [] : [verbatim(file)]),
+    ...(command.length === 0 ? [] : [commandText(command)]),
     ...Array<string>(room).fill('\\answerline{}'),
     '\\end{minipage}\\par',
   ].join('\n');
@@ -97,7 +102,17 @@ function inline(spans: Prose): string {
  */
 function code(text: string): string {
   const glyphs = text.replace(/[\\{}$&#^_%~]/g, (it) => `\\symbol{${it.charCodeAt(0)}}`);
-  return `\\mbox{\\frenchspacing\\texttt{${glyphs}}}`;
+  return `\\mbox{\\frenchspacing\\texttt{${glyphs.replaceAll("'", STRAIGHT_QUOTE)}}}`;
+}
+
+/** The typewriter font sets ' as a closing quote, which a shell does not accept. */
+const STRAIGHT_QUOTE = '\\symbol{13}';
+
+function commandText(command: PrintedCommand): string {
+  const lines = commandLines(command).map((line, i, { length }) =>
+    code(i < length - 1 ? `${line} \\` : line),
+  );
+  return `{\\fontsize{${COMMAND_SIZE}}{12}\\selectfont ${lines.join('\\newline\n')}\\par}`;
 }
 
 function verbatim(file: string): string {

@@ -34,7 +34,7 @@ export function markdown(
 
 /** Formats one block. It ends with `room` blank lines to write on. */
 function blockText(
-  { id, heading, margin, task, picture, table, lines, words, file, room }: SheetBlock,
+  { id, heading, margin, task, picture, table, lines, words, file, command, room }: SheetBlock,
   show: (picture: SheetPicture, id: string) => string,
 ): string {
   return [
@@ -45,6 +45,7 @@ function blockText(
     ...lines.map((line) => `${inline(line)} ${BLANK}`),
     ...words.map(inline),
     ...(file === undefined ? [] : [fenced(file)]),
+    ...(command.length === 0 ? [] : [fenced(command.join(' '), 'sh')]),
     ...Array<string>(room).fill(BLANK),
   ]
     .filter(Boolean)
@@ -69,6 +70,6 @@ function tableText(table: SheetBlock['table']): string {
   return [line(header), line(header.map(() => '---')), ...rows.map(line)].join('\n');
 }
 
-export function fenced(content: string): string {
-  return `\`\`\`text\n${content.trimEnd()}\n\`\`\``;
+export function fenced(content: string, language = 'text'): string {
+  return `\`\`\`${language}\n${content.trimEnd()}\n\`\`\``;
 }

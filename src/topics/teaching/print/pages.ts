@@ -5,6 +5,7 @@ import { sumOf } from '../points.js';
 import type { Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
 import { cellsIn } from './alternative-text.js';
+import { commandLines } from './self-check.js';
 import { blocksOf, type SheetBlock } from './sheet-blocks.js';
 import { commonScale, type ScaledFigure, sheetFigure, TEXT_WIDTH } from './sheet-figure.js';
 import type { SheetStyle } from './sheet-style.js';
@@ -39,10 +40,11 @@ const MAX_LINES = 14;
  * goes to lines to write on.
  */
 export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSection[][] {
-  const { preface, fields, isOnEachPage } = frameOf(sheet, style);
+  const { preface, continuationNote, fields, isOnEachPage } = frameOf(sheet, style);
   const whole = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
   const nameLine = fields.length > 0 ? RULED_LINE : 0;
-  const first = whole - HEIGHT.title - nameLine - sumOf(preface.map(proseHeight));
+  const prefaceHeight = sumOf([...preface, continuationNote].map(proseHeight));
+  const first = whole - HEIGHT.title - nameLine - prefaceHeight;
   const height = whole - (isOnEachPage ? nameLine + LEGEND_HEIGHT : 0);
   const exercises = blocksOf(sheet, style);
   const exercisesAt = (scale: number): readonly (readonly Section[])[] =>
@@ -162,7 +164,14 @@ function sectionContent(block: SheetBlock, index: number, count: number): SheetB
     ...block,
     picture: block.picture && diagramShare(block.picture, index, count),
     ...(index > 0 && { heading: block.continued, task: [] }),
-    ...(index < count - 1 && { table: [], lines: [], words: [], file: undefined, room: 0 }),
+    ...(index < count - 1 && {
+      table: [],
+      lines: [],
+      words: [],
+      file: undefined,
+      command: [],
+      room: 0,
+    }),
   };
 }
 
@@ -214,6 +223,7 @@ function textHeight({
   lines,
   words,
   file,
+  command,
   room,
 }: SheetBlock): number {
   const fileLines = file === undefined ? 0 : file.trimEnd().split('\n').length + 1.4;
@@ -225,6 +235,7 @@ function textHeight({
     RULED_LINE * (lines.length + room),
     sumOf(words.map((it, i) => proseHeight(it) - (i > 0 ? HEIGHT.gap : 0))),
     HEIGHT.code * fileLines,
+    command.length && HEIGHT.code * commandLines(command).length + HEIGHT.gap,
   ]);
 }
 

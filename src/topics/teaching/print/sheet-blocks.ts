@@ -14,8 +14,9 @@ import type { Worksheet } from '../worksheet.js';
 import { cellsIn } from './alternative-text.js';
 import { coversSubject, describedModel, hasSeveralSizes } from './preface.js';
 import { readingExample } from './reading-example.js';
+import { checkedRequirements, type PrintedCommand } from './self-check.js';
 import type { SheetStyle } from './sheet-style.js';
-import { answerForm, hasForm, namesInFiles } from './sheet-text.js';
+import { answerForm, commandOf, hasForm, namesInFiles } from './sheet-text.js';
 
 /** The names used in a worksheet's diagrams. */
 function namesInDiagrams({ texts }: Worksheet, { naming }: SheetStyle): Names {
@@ -28,7 +29,9 @@ export function pictureOf(
   sheet: Worksheet,
   style: SheetStyle,
 ): SheetPicture | undefined {
-  const picture = exercise.picture?.(style.isSolved, namesInDiagrams(sheet, style));
+  const names = namesInDiagrams(sheet, style);
+  const solution = style.isSolved ? exercise.solutionPicture?.(names) : undefined;
+  const picture = solution ?? exercise.picture?.(style.isSolved, names);
   const isSparse = picture?.kind === 'chain-table' && picture.rows[0]!.cells[0]!.diagram.isSparse;
   return isSparse ? { ...picture, notes: [sheet.texts.diagram.undrawn] } : picture;
 }
@@ -56,6 +59,8 @@ export interface SheetBlock {
   readonly words: readonly Prose[];
   /** A file to copy. */
   readonly file: string | undefined;
+  /** The command that checks that file. It is empty if there is none. */
+  readonly command: PrintedCommand;
 }
 
 const EMPTY_BLOCK: SheetBlock = {
@@ -71,6 +76,7 @@ const EMPTY_BLOCK: SheetBlock = {
   room: 0,
   words: [],
   file: undefined,
+  command: [],
 };
 
 /**
@@ -92,9 +98,9 @@ export function blocksOf(
     const margin = [student?.name ?? '', texts.points(task.points)].filter(Boolean);
 
     const onPaper = isOnPaper ? exercise.onPaper?.({ isSolved: style.isSolved, names }) : undefined;
-    const blocks = onPaper?.map((subtask) => paperBlock(subtask, style, inText)) ?? [
-      blockOf(exercise, i + 1, sheet, style, inText),
-    ];
+    const blocks =
+      onPaper?.map((subtask) => paperBlock(subtask, style, inText)) ??
+      withFileApart(blockOf(exercise, i + 1, sheet, style, inText), exercise);
 
     return blocks.map((block, k) => ({
       ...block,
@@ -111,6 +117,16 @@ export function blocksOf(
   const pictures = exercises.flat().flatMap(({ picture }) => picture ?? []);
   const hasSpare = pictures.flatMap(cellsIn).some(({ name }) => name === texts.paper.spare);
   return [[{ ...EMPTY_BLOCK, picture: readingExample(texts, names, { hasSpare }) }], ...exercises];
+}
+
+/** A part's solution may fill pages, so its file need not share one with the end of its figure. */
+function withFileApart(block: SheetBlock, { solutionPicture }: Exercise): readonly SheetBlock[] {
+  const { picture, words, file } = block;
+  if (!solutionPicture || !picture || file === undefined) return [block];
+  return [
+    { ...block, words: [], file: undefined },
+    { ...EMPTY_BLOCK, words, file },
+  ];
 }
 
 /** A task's number and title, and its size if the preface does not give it. */
@@ -176,6 +192,7 @@ function blockOf(
     room: isSolved || picture?.kind === 'chain-table' ? 0 : (exercise.room ?? 1),
     words: linesOf([isSolved ? solution : request], inText),
     file: hasFile ? answerForm(exercise, number, sheet, style) : undefined,
+    command: hasFile && !isSolved ? commandOf(sheet, number - 1) : [],
   };
 }
 
@@ -227,7 +244,15 @@ function submissionInstructions(
       : []),
     ...(chain || names.processes ? namesInFiles(task, sheet, names) : []),
     chain ? words.chain(`${task.name}.chain`) : words.lines(`${task.name}.txt`),
+    ...(allowsMoreLines(exercise) ? [words.anyLength] : []),
+    ...(checkedRequirements(exercise) ? [words.check] : []),
     ...(handIn ? [handIn] : []),
-    ...(chain && !chain.isSolvedByCheck ? [words.check(`${task.name}.chain`)] : []),
   ].join(' ');
+}
+
+/** Whether a right answer may have more links than the form has lines for. */
+function allowsMoreLines({ chain }: Exercise): boolean {
+  if (chain === undefined) return false;
+  const formLinks = chain.form.match(/^~/gm)?.length ?? 0;
+  return (chain.requirements.mostLinks ?? Infinity) > formLinks;
 }

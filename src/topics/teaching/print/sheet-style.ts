@@ -9,6 +9,8 @@ export interface SheetStyle {
   readonly paper: 'a4' | 'letter';
   /** Omits the seed, which (with the salt, if there is one) is enough to print the solution. */
   readonly hidesSeed?: boolean | undefined;
+  /** Omits the edition, because the assignment file records it. */
+  readonly hasAssignmentFile?: boolean | undefined;
   readonly naming?: Names | undefined;
   readonly course?: string | undefined;
   readonly date?: string | undefined;

@@ -1,13 +1,21 @@
+import { itemAt } from '../../../support/collections/item-at.js';
 import { visible } from '../../../support/text/escape.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../support/text/names.js';
 import { DEFAULT_EDITION } from '../editions.js';
 import { choiceWord, type Exercise, firstInAnswers, formCode, lineLabel } from '../exercise.js';
 import { LEGACY_GENERATORS } from '../exercise-types.js';
 import { sumOf } from '../points.js';
-import { type Prose, worded } from '../prose.js';
+import { type Prose, prose, worded } from '../prose.js';
 import { isGenerated, isNamedPart, modelOfTask, type SheetTask } from '../tasks/task-list.js';
 import type { Worksheet } from '../worksheet.js';
 import { coversSubject, preface } from './preface.js';
+import {
+  checkedRequirements,
+  commandLines,
+  type PrintedCommand,
+  selfCheckCommand,
+  UNCHECKED,
+} from './self-check.js';
 import type { SheetStyle } from './sheet-style.js';
 
 /** The format-independent header, preface and footer of a worksheet. */
@@ -18,6 +26,8 @@ interface SheetFrame {
   /** The student's name and number. A field without a value is printed as a blank line. */
   readonly fields: readonly (readonly [name: string, value: string | undefined])[];
   readonly preface: readonly Prose[];
+  /** Follows the preface on a printed page, if a command there needs several lines. */
+  readonly continuationNote: Prose;
   readonly foot: string;
   /** Whether every page has the name and the footer, because the pages are handed in. */
   readonly isOnEachPage: boolean;
@@ -38,18 +48,48 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
     !hidesSeed && `${head.sheet(generator.seed)}.`,
     namesEdition(sheet, style) && head.edition(generator.edition),
   ];
+  const asksForFiles = !isSolved && style.answers !== 'paper';
+  const hasLongCommand = tasks.some((_, i) => commandLines(commandOf(sheet, i)).length > 1);
   return {
     title: isSolved ? head.solutions(sheetTitle(sheet)) : sheetTitle(sheet),
     facts: facts.filter(Boolean).join(' · '),
     fields: fields.filter(([, value]) => !isSolved || value !== undefined),
-    preface: preface(sheet, tasks, style),
+    preface: [...preface(sheet, tasks, style), ...(asksForFiles ? submissionNotes(sheet) : [])],
+    continuationNote: asksForFiles && hasLongCommand ? prose(texts.selfCheck.continuation) : [],
     isOnEachPage: style.answers === 'paper',
     foot: footer.filter(Boolean).join(' '),
   };
 }
 
+/** Says how to name the submission, and what the printed commands cannot check. */
+function submissionNotes(sheet: Worksheet): readonly Prose[] {
+  const { exercises, texts } = sheet;
+  const words = texts.selfCheck;
+  const hasFiles = exercises.some((exercise) => hasForm(exercise, sheet) || exercise.handIn);
+  const checked = exercises.map(checkedRequirements);
+
+  const limits = UNCHECKED.flatMap((key) => {
+    const numbers = checked.flatMap((requirements, i) => (requirements?.[key] ? `${i + 1}` : []));
+    return numbers.length > 0 ? `${words.unchecked[key]} (${words.where(numbers)})` : [];
+  });
+  const aboutCommands = [words.direction, ...(limits.length > 0 ? [words.limits(limits)] : [])];
+  return [
+    ...(hasFiles ? [prose(texts.handIn.folder)] : []),
+    ...(checked.some(Boolean) ? [prose(aboutCommands.join(' '))] : []),
+  ];
+}
+
+/** The command that checks the answer to the task with this index. It is empty if there is none. */
+export function commandOf(sheet: Worksheet, index: number): PrintedCommand {
+  const { name } = itemAt(sheet.list.tasks, index);
+  const requirements = checkedRequirements(itemAt(sheet.exercises, index));
+  return requirements ? selfCheckCommand(`${name}.chain`, requirements, sheet.firstInChains) : [];
+}
+
 /** The footer names the edition if `grade` must be told, or if edition 1 has other exercises. */
-function namesEdition({ list }: Worksheet, { answers }: SheetStyle): boolean {
+function namesEdition({ list }: Worksheet, { answers, hasAssignmentFile }: SheetStyle): boolean {
+  if (hasAssignmentFile) return false;
+
   const { edition } = list.generator;
   const generated = list.tasks.filter(isGenerated);
   const isRevised = edition > 1 && generated.some(({ type }) => type in LEGACY_GENERATORS);
