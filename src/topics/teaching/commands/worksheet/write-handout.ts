@@ -50,7 +50,8 @@ async function renderDocuments(
   request: PrintRequest,
 ): Promise<readonly Reply[]> {
   const { format, split } = request;
-  const style = styleOf(source.list, request);
+  const hasAssignmentFile = ['file', 'draft'].includes(source.home.kind);
+  const style = { ...styleOf(source.list, request), hasAssignmentFile };
   if (split !== undefined) await files.makeFolder(split);
 
   const documents: Reply[] = [];
