@@ -131,7 +131,7 @@ const REJECTED: Slips = {
       '15:5',
       { 5: '  to: p is silent from round k+1' },
     ],
-    ['the bound does not hold: n is f+1', '10:7', {}, ['-n', '3', '-f', '2']],
+    ['the bound does not hold: n is f+1', '10:7', {}, ['-n', '3', '-f', '2', '-r', '2']],
   ],
   'link.witness-faulty': [
     [

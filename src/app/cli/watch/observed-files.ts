@@ -6,6 +6,7 @@ const ACCESSES: Readonly<Record<Exclude<keyof Files, 'directory'>, FileAccess['k
   status: 'read',
   realPath: 'read',
   read: 'read',
+  peek: 'read',
   readWhole: 'read',
   assertRunnable: 'read',
   list: 'list',
