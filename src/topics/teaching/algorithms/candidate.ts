@@ -1,7 +1,7 @@
 import { readableText } from '../../../support/input/bytes.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { quote } from '../../../support/text/json.js';
-import type { AlgorithmTask } from '../grading/assignment.js';
+import type { AlgorithmPart } from '../grading/assignment.js';
 import { hasFault, type Marking, type TestResult } from '../grading/grade.js';
 import { sumOf } from '../points.js';
 import { MAX_TEXT_MIB, tooLarge } from '../submissions/read-files.js';
@@ -15,7 +15,7 @@ import { realPlace } from './uploads.js';
 /** Runs a part's tests on a program. The host decides where, and whether that is allowed. */
 export type AlgorithmTester = (
   program: StudentProgram,
-  part: AlgorithmTask,
+  part: AlgorithmPart,
 ) => Promise<ProgramResults>;
 
 interface ProgramResults {
@@ -40,7 +40,7 @@ export interface TestedCandidate extends CandidateFile {
 
 interface Submitted {
   readonly files: readonly NamedFile[];
-  readonly part: AlgorithmTask;
+  readonly part: AlgorithmPart;
   readonly runTests: AlgorithmTester;
 }
 
@@ -97,7 +97,7 @@ function unreadableMarking(diagnostic: Diagnostic): Marking {
   return { status: 'open', faults: () => [diagnostic] };
 }
 
-function markingOf(tests: readonly TestResult[], part: AlgorithmTask, text: string): Marking {
+function markingOf(tests: readonly TestResult[], part: AlgorithmPart, text: string): Marking {
   const [failed, open] = [withStatus(tests, 'wrong'), withStatus(tests, 'open')];
   // An open test does not matter if another one has already cost all the points.
   const isOpen = open.length > 0 && (part.isPartial || failed.length === 0);
@@ -118,12 +118,12 @@ function markingOf(tests: readonly TestResult[], part: AlgorithmTask, text: stri
 }
 
 /** The share of the points if every doubt is dismissed. Undefined if a test has no result. */
-function proposedShareOf(tests: readonly TestResult[], part: AlgorithmTask): number | undefined {
+function proposedShareOf(tests: readonly TestResult[], part: AlgorithmPart): number | undefined {
   const settled = tests.map((test) => ({ ...test, status: test.proposed ?? test.status }));
   return withStatus(settled, 'open').length > 0 ? undefined : maxCreditOf(settled, part);
 }
 
-function maxCreditOf(tests: Marking['tests'], { isPartial }: AlgorithmTask): number {
+function maxCreditOf(tests: Marking['tests'], { isPartial }: AlgorithmPart): number {
   const failed = withStatus(tests ?? [], 'wrong');
   if (failed.length === 0) return 1;
   return isPartial ? 1 - weightOf(failed) / weightOf(tests!) : 0;

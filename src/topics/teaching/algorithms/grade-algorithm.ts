@@ -1,6 +1,6 @@
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
-import type { AlgorithmTask } from '../grading/assignment.js';
+import type { AlgorithmPart } from '../grading/assignment.js';
 import { type Grade, type Marking, simpleMarking } from '../grading/grade.js';
 import { MAX_FILES, tooLarge } from '../submissions/read-files.js';
 import type { PartNames } from '../submissions/sections.js';
@@ -25,7 +25,7 @@ import { currentFiles, realPlace } from './uploads.js';
  */
 export async function gradeAlgorithm(
   submitted: readonly NamedFile[],
-  part: AlgorithmTask,
+  part: AlgorithmPart,
   names: PartNames,
   runTests: AlgorithmTester,
 ): Promise<Grade> {
@@ -131,7 +131,7 @@ async function markMissing(files: readonly NamedFile[], name: string): Promise<M
   return markForReview('which-file', 'submission.missing', reviewReason, hint);
 }
 
-function markAmbiguous({ name }: AlgorithmTask, labels: readonly string[]): Marking {
+function markAmbiguous({ name }: AlgorithmPart, labels: readonly string[]): Marking {
   const message = `${name} was submitted more than once: ${namesOf(labels)}`;
   return markForReview('which-file', 'submission.twice', message);
 }

@@ -8,7 +8,7 @@ import { modelText } from '../../../model/variant.js';
 import type { ChainRequirements } from '../../../proof/requirements/requirements.js';
 import { once } from '../../../support/collections/lazy.js';
 import type { Exercise, ExerciseSource } from '../exercise.js';
-import { type ChainTask, isAlgorithmTask } from '../grading/assignment.js';
+import { type ChainPart, isAlgorithmPart } from '../grading/assignment.js';
 import { isNamedPart, type PartTask } from '../tasks/task-list.js';
 import type { SheetTexts } from '../texts/en.js';
 import { chainFile, typedExecution } from './chain-steps.js';
@@ -23,7 +23,7 @@ export function partExercise(task: PartTask, sheet: SheetSource): Exercise {
   const { part, name, text } = task;
   const { texts } = sheet;
   const isSetElsewhere = text === '';
-  const definition = isAlgorithmTask(part) ? '' : consensusDefinition(part.requirements, texts);
+  const definition = isAlgorithmPart(part) ? '' : consensusDefinition(part.requirements, texts);
   const withoutForm = (answer: string): Omit<Exercise, 'title'> => ({
     given: '',
     task: isSetElsewhere ? texts.part.setElsewhere(name) : definition,
@@ -32,7 +32,7 @@ export function partExercise(task: PartTask, sheet: SheetSource): Exercise {
     answer,
     ...(!isSetElsewhere && { onPaper: () => [linedTask(definition, texts)] }),
   });
-  if (isAlgorithmTask(part)) {
+  if (isAlgorithmPart(part)) {
     const handIn = texts.handIn.program(name);
     return { ...withoutForm(texts.part.tested), title: texts.part.program, handIn };
   }
@@ -48,7 +48,7 @@ export function partExercise(task: PartTask, sheet: SheetSource): Exercise {
 
 function chainExercise(
   task: PartTask,
-  part: ChainTask,
+  part: ChainPart,
   sheet: SheetSource,
 ): Omit<Exercise, 'title'> {
   const { texts } = sheet;

@@ -1,6 +1,6 @@
 import { Reading } from '../../../support/input/reading.js';
 import type { Attempt } from '../submissions/attempt.js';
-import type { ChainTask, FormTask, TextPart } from './assignment.js';
+import type { ChainPart, FormPart, TextPart } from './assignment.js';
 import { type Conventions, markUnderConventions, type OtherConvention } from './convention.js';
 import { hasFault, type Marking, startsElsewhere } from './grade.js';
 import { markChain, markReversedChain } from './mark-chain.js';
@@ -39,7 +39,7 @@ export function markAnswer(
 
 function chainConventions(
   attempt: Attempt,
-  part: ChainTask,
+  part: ChainPart,
   reading: Reading,
   statedFirst: number | undefined,
 ): Conventions {
@@ -53,13 +53,13 @@ function chainConventions(
 
 function numberingConventions(
   attempt: Attempt,
-  part: ChainTask,
+  part: ChainPart,
   reading: Reading,
   statedFirst: number | undefined,
 ): Conventions {
   const { isStrict, first } = reading;
   const other = 1 - first;
-  const doubted = (task: ChainTask, from: number, doubt: string): OtherConvention => ({
+  const doubted = (task: ChainPart, from: number, doubt: string): OtherConvention => ({
     mark: async () =>
       from === first || mayCountFrom(from, attempt.text, isStrict)
         ? markInEitherDirection(attempt, task, new Reading(isStrict, from))
@@ -79,7 +79,7 @@ function numberingConventions(
 /** Because ~ is symmetric, a chain from `to` to `from` solves the task as well. */
 async function markInEitherDirection(
   attempt: Attempt,
-  task: ChainTask,
+  task: ChainPart,
   reading: Reading,
 ): Promise<Marking> {
   const forwards = await markBetweenEnds(attempt, task, reading);
@@ -102,7 +102,7 @@ async function markInEitherDirection(
 }
 
 /** Keeps `from` and `to` in their places, but lets a proof of the bound start at all inputs 1. */
-function markBetweenEnds(attempt: Attempt, task: ChainTask, reading: Reading): Promise<Marking> {
+function markBetweenEnds(attempt: Attempt, task: ChainPart, reading: Reading): Promise<Marking> {
   // Unless the model has a problem, a chain that runs backwards is rejected for its start.
   const allowsAnyStart = task.requirements.model?.problem !== undefined;
   const backwards = async (forwards: Marking): Promise<Marking | undefined> =>
@@ -143,7 +143,7 @@ const ENDS_DOUBT =
  */
 function formConventions(
   { text }: Attempt,
-  part: FormTask,
+  part: FormPart,
   reading: Reading,
   statedFirst: number | undefined,
 ): Conventions {

@@ -16,7 +16,7 @@ import {
 import { worded } from '../prose.js';
 import { FORM_LINE, isProse, MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import { LANGUAGES } from '../texts/languages.js';
-import type { FormTask } from './assignment.js';
+import type { FormPart } from './assignment.js';
 import { creditFor, type Marking, simpleMarking } from './grade.js';
 
 /** The text after a label on the form. */
@@ -47,12 +47,12 @@ export function markForm(text: string, part: NumberedForm, reading: Reading): Ma
 }
 
 /** What the form's code line says, if it has one. */
-export function codeIn(text: string, { number }: FormTask, reading: Reading): string | undefined {
+export function codeIn(text: string, { number }: FormPart, reading: Reading): string | undefined {
   if (text.length > MAX_TEXT_LENGTH) return undefined;
   return entriesIn(text, number, reading).get(`${number}code`)?.[0]?.written;
 }
 
-type NumberedForm = FormTask & { readonly first: number };
+type NumberedForm = FormPart & { readonly first: number };
 
 function markLines(
   entries: ReadonlyMap<string, readonly Entry[]>,

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
-import type { ChainTask } from './assignment.js';
+import type { ChainPart } from './assignment.js';
 import { type Marking, NO_CREDIT } from './grade.js';
 
 /**
@@ -7,8 +7,8 @@ import { type Marking, NO_CREDIT } from './grade.js';
  * otherwise has the marking for the smallest size that fails.
  */
 export async function markEachSize(
-  part: ChainTask,
-  mark: (task: ChainTask) => Promise<Marking>,
+  part: ChainPart,
+  mark: (task: ChainPart) => Promise<Marking>,
 ): Promise<Marking> {
   const { sizes, isPartial } = part;
   if (sizes === undefined) {
@@ -34,8 +34,8 @@ export async function markEachSize(
 
 /** Whether an answer solves each of these tasks, apart from naming its witnesses. */
 async function areAllValid(
-  tasks: readonly ChainTask[],
-  mark: (task: ChainTask) => Promise<Marking>,
+  tasks: readonly ChainPart[],
+  mark: (task: ChainPart) => Promise<Marking>,
 ): Promise<boolean> {
   for (const task of tasks) {
     const { status, lacksOnlyWitnesses } = await mark(task);
@@ -50,7 +50,7 @@ export function namingSize(diagnostic: Diagnostic, n: number): Diagnostic {
 }
 
 /** Says for which n each error occurs, or why that n is required if the chain is for another. */
-function withSizeNamed(marking: Marking, task: ChainTask, range?: string): Marking {
+function withSizeNamed(marking: Marking, task: ChainPart, range?: string): Marking {
   const reason = range && marking.hasWrongSize ? `, because the proof must hold ${range}` : '';
   const named = (fault: Diagnostic): Diagnostic =>
     fault.code === 'claim.model'
@@ -59,6 +59,6 @@ function withSizeNamed(marking: Marking, task: ChainTask, range?: string): Marki
   return { ...marking, faults: (hints) => marking.faults(hints).map(named) };
 }
 
-function sizeOf({ requirements }: ChainTask): number {
+function sizeOf({ requirements }: ChainPart): number {
   return requirements.model!.n!;
 }

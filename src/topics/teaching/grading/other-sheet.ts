@@ -1,8 +1,8 @@
 import type { Assignment, Part } from './assignment.js';
 import { type Grade, hasFault, NO_CREDIT, simpleMarking, startsElsewhere } from './grade.js';
 
-/** Grades one student's files against other parts. */
-export type Regrade = (parts: readonly Part[]) => Promise<readonly Grade[]>;
+/** Grades one student's files against the given parts, such as those of another variant. */
+export type GradeAgainst = (parts: readonly Part[]) => Promise<readonly Grade[]>;
 
 export function isForOtherSheet(grade: Grade): boolean {
   return startsElsewhere(grade) || hasFault(grade, 'submission.other-sheet');
@@ -16,14 +16,14 @@ export async function reviewOtherSheets(
   grades: readonly Grade[],
   { otherSheets = [] }: Assignment,
   variant: number,
-  regrade: Regrade,
+  gradeAgainst: GradeAgainst,
 ): Promise<readonly Grade[]> {
   if (grades.every((it) => it.status === 'right')) return grades;
 
   const fits: { readonly message: string; readonly answers: readonly Grade[] }[] = [];
   for (const { message, variants } of otherSheets) {
     const parts = (await variants())[variant] ?? [];
-    fits.push({ message, answers: await fittingAnswers(grades, parts, regrade) });
+    fits.push({ message, answers: await fittingAnswers(grades, parts, gradeAgainst) });
   }
 
   // The worksheets share some exercises, so the one that explains the most answers is named.
@@ -39,13 +39,13 @@ export async function reviewOtherSheets(
 export async function fittingAnswers(
   grades: readonly Grade[],
   parts: readonly Part[],
-  regrade: Regrade,
+  gradeAgainst: GradeAgainst,
 ): Promise<readonly Grade[]> {
   const doubtful = grades.filter(({ part, status, file }) => {
     const other = parts.find((it) => it.name === part?.name);
     return status !== 'right' && file && other && questionOf(other) !== questionOf(part!);
   });
-  const others = doubtful.length > 0 ? await regrade(parts) : [];
+  const others = doubtful.length > 0 ? await gradeAgainst(parts) : [];
   return doubtful.filter((grade) => {
     const other = others.find((it) => it.part?.name === grade.part!.name);
     return other !== undefined && fitsBetter(other, grade);

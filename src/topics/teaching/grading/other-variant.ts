@@ -3,7 +3,7 @@ import { addToGroup, groupBy } from '../../../support/collections/groups.js';
 import { list } from '../../../support/text/list.js';
 import type { Part } from './assignment.js';
 import { type Grade, NO_CREDIT, simpleMarking } from './grade.js';
-import { fittingAnswers, isForOtherSheet, type Regrade } from './other-sheet.js';
+import { fittingAnswers, type GradeAgainst, isForOtherSheet } from './other-sheet.js';
 
 /** Whether an answer to a worksheet is about other executions than its exercise. */
 export function missesExercise(grade: Grade): boolean {
@@ -42,7 +42,7 @@ export class VariantFinder {
   }
 
   /** Leaves each answer to another worksheet open, and names the variant that it fits. */
-  async review(grades: readonly Grade[], regrade: Regrade): Promise<ReviewedGrades> {
+  async review(grades: readonly Grade[], gradeAgainst: GradeAgainst): Promise<ReviewedGrades> {
     const misses = grades.filter(missesExercise).length;
     if (misses === 0) return { grades };
 
@@ -52,7 +52,7 @@ export class VariantFinder {
     const half = grades.filter(isSheetAnswer).length / 2;
     const openings = grades.filter(({ opening }) => opening).length;
     for (const index of this.#candidates(grades, openings / 2).slice(0, MAX_CANDIDATES)) {
-      const fitting = await fittingAnswers(grades, this.#exercisesOf(index), regrade);
+      const fitting = await fittingAnswers(grades, this.#exercisesOf(index), gradeAgainst);
       if (fitting.length <= half) continue;
 
       const fittingVariant = index + 1;
@@ -61,7 +61,7 @@ export class VariantFinder {
       return { grades: grades.map(review), fittingVariant };
     }
 
-    const solved = await this.#solvedVariants(grades.filter(missesExercise), regrade);
+    const solved = await this.#solvedVariants(grades.filter(missesExercise), gradeAgainst);
     const reviewSingle = (grade: Grade): Grade => {
       const solvedVariants = solved.get(grade);
       return solvedVariants
@@ -77,11 +77,11 @@ export class VariantFinder {
    */
   async #solvedVariants(
     misses: readonly Grade[],
-    regrade: Regrade,
+    gradeAgainst: GradeAgainst,
   ): Promise<ReadonlyMap<Grade, readonly number[]>> {
     const solved = new Map<Grade, number[]>();
     for (const index of this.#candidates(misses, 0).slice(0, MAX_SINGLE_CANDIDATES)) {
-      const others = await regrade(this.#exercisesOf(index));
+      const others = await gradeAgainst(this.#exercisesOf(index));
       for (const miss of misses) {
         const other = others.find(({ part }) => part?.name === miss.part?.name);
         if (other?.status === 'right') addToGroup(solved, miss, index + 1);

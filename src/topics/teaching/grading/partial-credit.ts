@@ -6,7 +6,7 @@ import type { ChainRequirements } from '../../../proof/requirements/requirements
 import type { Work } from '../../../support/work.js';
 import { gapsOf, stretchesOf, totalSteps, type ValidStretch } from './answer-gaps.js';
 import type { AnswerStep } from './answer-steps.js';
-import type { ChainTask } from './assignment.js';
+import type { ChainPart } from './assignment.js';
 import { fairnessTest } from './fair-scores.js';
 import { type CreditCount, creditFor, type Marking } from './grade.js';
 import { stepsPerInput } from './step-distance.js';
@@ -56,7 +56,7 @@ interface ChainFindings {
 export function* partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
-  { requirements, formLinks }: ChainTask,
+  { requirements, formLinks }: ChainPart,
   { first, completingEdit, lacksOnlyWitnesses }: ChainFindings,
 ): Work<ChainCredit> {
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;

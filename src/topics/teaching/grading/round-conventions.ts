@@ -1,7 +1,7 @@
 import { bytesOf } from '../../../support/input/bytes.js';
 import { count } from '../../../support/text/count.js';
 import type { Attempt } from '../submissions/attempt.js';
-import type { ChainTask } from './assignment.js';
+import type { ChainPart } from './assignment.js';
 import type { OtherConvention } from './convention.js';
 import { hasFault, type Marking } from './grade.js';
 
@@ -14,7 +14,7 @@ const HEADER_ROUNDS = /\b(?:rounds|r)\s*=\s*\d+/i;
 /** Two slips with rounds make every link of a right proof wrong, so a person should judge them. */
 export function roundConventions(
   attempt: Attempt,
-  { requirements: { model } }: ChainTask,
+  { requirements: { model } }: ChainPart,
   mark: (corrected: Attempt) => Promise<Marking>,
 ): readonly OtherConvention[] {
   const rounds = model?.rounds;

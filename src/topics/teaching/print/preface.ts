@@ -3,7 +3,7 @@ import { failuresName } from '../../../model/failures/adversary.js';
 import { type Names, processName, valueName } from '../../../support/text/names.js';
 import { EXERCISES } from '../exercise-types.js';
 import { isSameSize } from '../giveaways.js';
-import { isAlgorithmTask } from '../grading/assignment.js';
+import { isAlgorithmPart } from '../grading/assignment.js';
 import { type Prose, prose, type Wording } from '../prose.js';
 import type { SheetTask } from '../tasks/task-list.js';
 import type { Worksheet } from '../worksheet.js';
@@ -47,7 +47,7 @@ export function describedModel(task: SheetTask): Model | undefined {
     return ['chain', 'views'].includes(EXERCISES[task.type].subject) ? task.model : undefined;
   }
   const { part, text } = task;
-  if (isAlgorithmTask(part) || part.sizes || text === '') {
+  if (isAlgorithmPart(part) || part.sizes || text === '') {
     return undefined;
   }
   const model = part.requirements.model as Model;

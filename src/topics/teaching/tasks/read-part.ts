@@ -23,7 +23,7 @@ import {
 import type { Located } from '../../../support/input/json/located.js';
 import { Reading } from '../../../support/input/reading.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
-import type { AlgorithmTask, ChainTask } from '../grading/assignment.js';
+import type { AlgorithmPart, ChainPart } from '../grading/assignment.js';
 import { namingSize } from '../grading/mark-sizes.js';
 import { readQuestion } from '../grading/read-question.js';
 
@@ -53,7 +53,7 @@ export function readPart(
   first: number | undefined,
   json: Located,
   path: Path,
-): ChainTask | AlgorithmTask | Invalid {
+): ChainPart | AlgorithmPart | Invalid {
   return data.algorithm
     ? algorithmPartOf(data, data.algorithm, json, path)
     : chainPartOf(data, first, json, path);
@@ -77,7 +77,7 @@ function algorithmPartOf(
   algorithm: AlgorithmData,
   json: Located,
   path: Path,
-): AlgorithmTask | Invalid {
+): AlgorithmPart | Invalid {
   const other = CHAIN_FIELDS.find((field) => field in data);
   if (other !== undefined)
     return invalid(
@@ -98,8 +98,8 @@ function chainPartOf(
   first: number | undefined,
   json: Located,
   path: Path,
-): ChainTask | Invalid {
-  const withSize = (n: number): ChainTask | Invalid =>
+): ChainPart | Invalid {
+  const withSize = (n: number): ChainPart | Invalid =>
     chainTaskOf({ ...data, model: { ...data.model, n } }, first, json, path);
   if (typeof data.model.n === 'number') return withSize(data.model.n);
   const at = (): Position => json.at([...path, 'model', 'n']);
@@ -108,7 +108,7 @@ function chainPartOf(
     return invalid('format.schema', at(), '"n" must be a number, or a range such as "3..8"');
   const fault = sizeRangeFault(range);
   if (fault) return invalid('format.schema', at(), fault);
-  const sizes: ChainTask[] = [];
+  const sizes: ChainPart[] = [];
   for (const n of sizesIn(range)) {
     const task = withSize(n);
     if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
@@ -120,7 +120,7 @@ function chainPartOf(
 }
 
 /** Why no answer can pass a part. Other problems may have a proof where consensus has none. */
-function whyImpossible({ requirements }: ChainTask, model: Model): string | undefined {
+function whyImpossible({ requirements }: ChainPart, model: Model): string | undefined {
   const { problem } = requirements.model ?? {};
   const { validity, uniform, deadline } = problem ?? {};
   if (validity === 'commit' || validity === 'sender' || uniform || deadline) return undefined;
@@ -143,7 +143,7 @@ function chainTaskOf(
   first: number | undefined,
   json: Located,
   path: Path,
-): ChainTask | Invalid {
+): ChainPart | Invalid {
   const { name, points = 1, witnesses, links } = data;
   // Without any requirement, a single execution would be a valid chain.
   const { claim = (data.from ?? data.to ?? links) === undefined ? 'bound' : undefined } = data;

@@ -1,7 +1,7 @@
 import type { Model } from '../../../kernel/model/model.js';
 import type { Position } from '../../../support/input/diagnostic.js';
 import type { ExerciseName } from '../exercise-types.js';
-import type { AlgorithmTask, ChainTask, FeedbackHints } from '../grading/assignment.js';
+import type { AlgorithmPart, ChainPart, FeedbackHints } from '../grading/assignment.js';
 import type { LANGUAGES } from '../texts/languages.js';
 import type { GeneratorSettings } from './generator.js';
 
@@ -44,7 +44,7 @@ export interface GeneratedTask extends AnyTask {
 /** A chain or a program that is the same for all students. */
 export interface PartTask extends AnyTask {
   readonly kind: 'part';
-  readonly part: ChainTask | AlgorithmTask;
+  readonly part: ChainPart | AlgorithmPart;
   /** Where the file defines a named part. Undefined for the exercise type `proof`. */
   readonly definedAt: (() => Position) | undefined;
 }

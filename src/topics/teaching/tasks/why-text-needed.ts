@@ -1,12 +1,12 @@
 import { failuresName } from '../../../model/failures/adversary.js';
-import { type AlgorithmTask, type ChainTask, isAlgorithmTask } from '../grading/assignment.js';
+import { type AlgorithmPart, type ChainPart, isAlgorithmPart } from '../grading/assignment.js';
 
 /**
  * What is graded in a part although no generated sentence would say it. Undefined if a worksheet
  * can word the part itself.
  */
-export function whyTextNeeded(part: ChainTask | AlgorithmTask): string | undefined {
-  if (isAlgorithmTask(part)) {
+export function whyTextNeeded(part: ChainPart | AlgorithmPart): string | undefined {
+  if (isAlgorithmPart(part)) {
     return 'a program';
   }
   if (part.sizes) {

@@ -14,7 +14,7 @@ import type { AlgorithmTester } from '../../algorithms/candidate.js';
 import type { TestRun } from '../../algorithms/evidence.js';
 import type { StudentProgram } from '../../algorithms/program.js';
 import { resultOf, withDoubts } from '../../algorithms/test-result.js';
-import type { AlgorithmTask, AlgorithmTest } from '../../grading/assignment.js';
+import type { AlgorithmPart, AlgorithmTest } from '../../grading/assignment.js';
 import type { TestResult } from '../../grading/grade.js';
 import { checkAllListed, checkPython, checkRules, pythonVersion } from './preflight.js';
 
@@ -27,7 +27,7 @@ import { checkAllListed, checkPython, checkRules, pythonVersion } from './prefli
 /** A test of one program. */
 interface TestCase {
   readonly program: StudentProgram;
-  readonly part: AlgorithmTask;
+  readonly part: AlgorithmPart;
   readonly test: AlgorithmTest;
   readonly names: Names;
   readonly runtime: string;
@@ -54,7 +54,7 @@ export class Tester {
   ) {}
 
   /** @throws CommandError if the instructor's rules cannot be used for the parts' tests */
-  async checkRules(parts: readonly AlgorithmTask[]): Promise<void> {
+  async checkRules(parts: readonly AlgorithmPart[]): Promise<void> {
     const { directory } = this.context.files;
     for (const part of parts) {
       const limits = this.#limitsOf(part);
@@ -95,7 +95,7 @@ export class Tester {
    * The name and version of what runs a program.
    * @throws CommandError if the part requires a more recent Python
    */
-  async #runtimeFor({ main }: StudentProgram, part: AlgorithmTask): Promise<string> {
+  async #runtimeFor({ main }: StudentProgram, part: AlgorithmPart): Promise<string> {
     if (!main.endsWith('.py')) return `Node ${process.versions.node}`;
     const minorVersion = await this.#pythonVersion();
     checkPython(part, minorVersion);
@@ -172,7 +172,7 @@ export class Tester {
   }
 
   /** What the loader finds in a program's file, or undefined if it cannot be loaded. */
-  #load(program: StudentProgram, part: AlgorithmTask): Promise<TestedCode | undefined> {
+  #load(program: StudentProgram, part: AlgorithmPart): Promise<TestedCode | undefined> {
     const test = part.tests[0]!;
     const load = async (directory: string): Promise<TestedCode | undefined> => {
       const task = taskOf(program, directory, { kind: 'load', setting: test.setting });
@@ -184,7 +184,7 @@ export class Tester {
   }
 
   /** Even without a file, a part's rules replace whatever a submission declares for itself. */
-  #limitsOf(part?: AlgorithmTask): Pick<Limits, 'python' | 'rules' | 'signal'> {
+  #limitsOf(part?: AlgorithmPart): Pick<Limits, 'python' | 'rules' | 'signal'> {
     const { files, signal } = this.context;
     const file = part?.rules && resolve(files.directory, dirname(this.sheet), part.rules);
     return { python: this.python, signal, rules: part && { file } };

@@ -4,7 +4,7 @@ import type { Context } from '../../../../commands/framework/host/context.js';
 import { needsShell } from '../../../../commands/framework/host/host.js';
 import { perform, Supervisor } from '../../../../commands/framework/host/perform.js';
 import type { Names } from '../../../../support/text/names.js';
-import { type Assignment, isAlgorithmTask } from '../../grading/assignment.js';
+import { type Assignment, isAlgorithmPart } from '../../grading/assignment.js';
 import type { Gradebook } from '../../grading/grade.js';
 import { type ClassSubmissions, gradeClass } from '../../grading/grade-class.js';
 
@@ -27,7 +27,7 @@ export function gradeAll(
   submissions: ClassSubmissions,
   options: RunOptions,
 ): Promise<Gradebook> {
-  return assignment.parts.some(isAlgorithmTask)
+  return assignment.parts.some(isAlgorithmPart)
     ? gradeWithTester(context, assignment, submissions, options)
     : gradeWithProgress(context, assignment, submissions);
 }
@@ -86,7 +86,7 @@ async function gradeWithTester(
   // After Ctrl-C, the programs must be stopped and their copies deleted.
   const release = context.holdInterrupts();
   try {
-    await tester.checkRules(assignment.parts.filter(isAlgorithmTask));
+    await tester.checkRules(assignment.parts.filter(isAlgorithmPart));
     const testable = { ...submissions, jobs: scratch.cores, runTests };
     return await gradeWithProgress(context, assignment, testable);
   } finally {
@@ -98,6 +98,6 @@ async function gradeWithTester(
 /** The instructor's modules, which are not submissions even if they are in the same folder. */
 export function rulesFiles({ parts }: Assignment, sheet: string): readonly string[] {
   return parts
-    .filter(isAlgorithmTask)
+    .filter(isAlgorithmPart)
     .flatMap(({ rules }) => (rules ? join(dirname(sheet), rules) : []));
 }

@@ -14,7 +14,7 @@ import { diagnose } from '../../../algorithms/algorithm/diagnose.js';
 import type { Limits } from '../../../algorithms/algorithm/limits.js';
 import type { ReplaySetting } from '../../../algorithms/analyses/replay.js';
 import { performIsolatedTask, replayIsolated } from '../../../algorithms/isolation/isolate.js';
-import type { AlgorithmTask } from '../../grading/assignment.js';
+import type { AlgorithmPart } from '../../grading/assignment.js';
 
 type CheckLimits = Pick<Limits, 'python' | 'rules' | 'signal' | 'log'>;
 
@@ -22,7 +22,7 @@ const GENEROUS_LIMITS = { timeout: 60_000, memory: 1024 };
 
 /** @throws CommandError if the instructor's rules cannot be used for a part's tests */
 export async function checkRules(
-  { rules, tests }: AlgorithmTask,
+  { rules, tests }: AlgorithmPart,
   directory: string,
   limits: CheckLimits,
 ): Promise<void> {
@@ -44,8 +44,8 @@ export async function checkRules(
  * @throws CommandError if the part's rules have such a property
  */
 export async function checkAllListed(
-  { rules }: AlgorithmTask,
-  sharing: readonly AlgorithmTask[],
+  { rules }: AlgorithmPart,
+  sharing: readonly AlgorithmPart[],
   directory: string,
   limits: CheckLimits,
 ): Promise<void> {
@@ -81,7 +81,7 @@ export function pythonVersion(scratch: ScratchSpace, limits: CheckLimits): Promi
 }
 
 /** @throws CommandError if a part requires a more recent Python */
-export function checkPython({ name, python }: AlgorithmTask, minorVersion: number): void {
+export function checkPython({ name, python }: AlgorithmPart, minorVersion: number): void {
   if (python === undefined || minorVersion >= Number(python.split('.')[1])) return;
   throw usageError(
     `${name} requires Python ${python} or later, but the interpreter is Python 3.${minorVersion}`,
