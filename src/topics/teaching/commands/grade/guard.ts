@@ -3,13 +3,12 @@ import { CommandError } from '../../../../commands/framework/command-error.js';
 import {
   exists,
   type Files,
-  ignoreSystemError,
   realPathIn,
   reasonOf,
-  unreadable,
   unwritable,
 } from '../../../../commands/framework/host/files.js';
 import { bytesOf } from '../../../../support/input/bytes.js';
+import { bytesToReplace } from '../regular-files.js';
 
 /** A file that `grade` writes. */
 export interface GuardedOutput {
@@ -137,27 +136,6 @@ async function makeRunFolder(files: Files, home: string): Promise<string> {
   const folder = join(hidden, `${lastNumber + 1}`);
   await files.makeFolder(folder, { like: home });
   return folder;
-}
-
-/**
- * Returns undefined unless `path` is a regular file, and not the name of a stream.
- * @throws CommandError if it cannot be read
- */
-export async function bytesToReplace(files: Files, path: string): Promise<Uint8Array | undefined> {
-  const status = await files.status(path).catch(ignoreSystemError);
-  if (status?.kind !== 'file' || isStream(files, path)) {
-    return undefined;
-  }
-  return files.readWhole(path).catch((error: unknown) => {
-    throw unreadable(path, reasonOf(error));
-  });
-}
-
-/** Whether a path names an open stream, which the shell may have redirected to a regular file. */
-export function isStream({ directory }: Files, path: string): boolean {
-  return /^\/(?:dev\/std(?:in|out|err)|(?:dev|proc\/[\w-]+)\/fd\/\d+)$/.test(
-    resolve(directory, path),
-  );
 }
 
 function isSameBytes(first: Uint8Array, second: Uint8Array): boolean {

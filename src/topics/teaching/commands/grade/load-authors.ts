@@ -9,9 +9,10 @@ import {
 } from '../../class/authors-file.js';
 import { mergeAuthors } from '../../class/merge-authors.js';
 import type { Roster } from '../../class/roster.js';
+import { isRegularOrMissing } from '../regular-files.js';
 import { readTableFile, throwIfInvalid } from '../roster-options.js';
 import type { GradeOptions } from './options.js';
-import { isTableFile, type PlannedTable } from './recorded-table.js';
+import type { PlannedTable } from './recorded-table.js';
 
 /** The instructor's decisions on who wrote which submission, from this run and earlier ones. */
 export interface ClassAuthors {
@@ -73,13 +74,13 @@ async function savedPaths(
   { output, overrides }: GradeOptions,
 ): Promise<readonly string[]> {
   const hasAssignmentFile = sheet !== '-' && (await exists(files, sheet));
-  if (hasAssignmentFile && (await isTableFile(files, sheet))) {
+  if (hasAssignmentFile && (await isRegularOrMissing(files, sheet))) {
     return [authorsPathFor(sheet)];
   }
 
   const paths: string[] = [];
   for (const table of [output, overrides]) {
-    if (table !== undefined && table !== '-' && (await isTableFile(files, table))) {
+    if (table !== undefined && table !== '-' && (await isRegularOrMissing(files, table))) {
       paths.push(authorsPathFor(table));
     }
   }

@@ -9,8 +9,9 @@ import { type AssignmentFile, isExerciseEntry } from '../../tasks/assignment-dat
 import { type Scoring, withScoring } from '../../tasks/scoring.js';
 import { isNamedPart } from '../../tasks/task-list.js';
 import { assignmentOf } from '../assignment-file.js';
+import { backUp } from '../backup.js';
+import { bytesAt } from '../regular-files.js';
 import { BACKUP_FOLDER, type Guard } from './guard.js';
-import { backUp, bytesAt } from './recorded-table.js';
 
 /** An assignment file with the typed scoring, which is saved if the grading succeeds. */
 export interface PlannedScoring {

@@ -15,8 +15,10 @@ import { earlierTable } from '../../gradebook/regrade/earlier-table.js';
 import { isEdited, type MatchedTable, matchRows } from '../../gradebook/regrade/matched-rows.js';
 import { type GradeRecord, parseRecord, type RecordedRow } from '../../gradebook/regrade/record.js';
 import type { Gradebook, KeptEdit } from '../../grading/grade.js';
+import { readRecord } from '../record-file.js';
+import { bytesAt } from '../regular-files.js';
 import { throwIfInvalid } from '../roster-options.js';
-import { bytesAt, readRecord, tableToReplace } from './recorded-table.js';
+import { tableToReplace } from './recorded-table.js';
 
 /** Whether there is nothing at `path` that anyone may have typed: no text, or only JSON results. */
 export async function isReplaceable(files: Files, path: string): Promise<boolean> {

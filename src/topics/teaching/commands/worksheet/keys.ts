@@ -8,7 +8,7 @@ import { usageError } from '../../../../commands/framework/command-error.js';
 import { type Files, ignoreSystemError } from '../../../../commands/framework/host/files.js';
 import { fileNames, foldCase, type Student } from '../../class/student.js';
 import { KEY_TITLE } from '../../print/key-title.js';
-import { bytesAt } from '../grade/recorded-table.js';
+import { bytesAt } from '../regular-files.js';
 import { EXTENSIONS } from './document.js';
 import type { PrintRequest } from './request.js';
 

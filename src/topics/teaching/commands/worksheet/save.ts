@@ -5,7 +5,7 @@ import { visible } from '../../../../support/text/escape.js';
 import { jsonDocument } from '../../../../support/text/json.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import { flagsOf, relativeTo } from '../assignment-file.js';
-import { backUp, hasOtherRows } from '../grade/recorded-table.js';
+import { backUp, hasOtherRows } from '../backup.js';
 import type { PlannedAssignment, PlannedRecord, RosterReference, SavePlan } from './save-plan.js';
 
 /** What to say about a file that was saved, and where its previous contents are now. */

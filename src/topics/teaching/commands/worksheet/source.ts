@@ -4,7 +4,7 @@ import type { Files } from '../../../../commands/framework/host/files.js';
 import type { AssignmentFile } from '../../tasks/assignment-data.js';
 import type { TaskList } from '../../tasks/task-list.js';
 import { readAssignmentFile } from '../assignment-file.js';
-import { isTableFile } from '../grade/recorded-table.js';
+import { isRegularOrMissing } from '../regular-files.js';
 import type { AssignmentOptions } from '../sheet-options.js';
 import { savedTaskList, typedTaskList } from '../task-sources.js';
 import { type AssignmentDraft, draftAssignment } from './draft.js';
@@ -46,7 +46,8 @@ export async function sourceFromFile(
   await assertWritable(files, request);
 
   // Only the field "worksheet" can name a record, and a file without it has no variants.
-  const takesRecord = file.fields.worksheet && path !== '-' && (await isTableFile(files, path));
+  const takesRecord =
+    file.fields.worksheet && path !== '-' && (await isRegularOrMissing(files, path));
   const stem = takesRecord ? path.replace(/(?:\.assignment)?\.json$/i, '') : undefined;
   const recordPath = list.students.savedRoster ?? recordPathOf(stem);
   return { list, home: { kind: 'file', path, file }, recordPath };
@@ -86,7 +87,7 @@ export async function sourceFromOptions(
 async function stemOf(files: Files, { output, split }: PrintRequest): Promise<string | undefined> {
   const folder = split && `${resolve(files.directory, split)}${sep}`;
   const isHandedOut = folder && resolve(files.directory, output).startsWith(folder);
-  if (output !== '-' && !isHandedOut && (await isTableFile(files, output)))
+  if (output !== '-' && !isHandedOut && (await isRegularOrMissing(files, output)))
     return output.slice(0, output.length - extname(output).length);
 
   if (split === undefined || /^\.{0,2}$/.test(basename(split))) return undefined;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { MemoryFiles } from '../../../../src/commands/framework/host/memory-files.js';
-import { backUp } from '../../../../src/topics/teaching/commands/grade/recorded-table.js';
+import { backUp } from '../../../../src/topics/teaching/commands/backup.js';
 
 test('a missing table needs no backup, but a bug is not taken for a missing table', async () => {
   const files = new MemoryFiles([]);
