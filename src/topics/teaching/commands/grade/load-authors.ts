@@ -118,7 +118,7 @@ async function readSaved(
 ): Promise<AuthorsFile | undefined> {
   for (const path of paths) {
     if (await exists(files, path)) {
-      const table = await readTableFile(files, path, true);
+      const table = await readTableFile(files, path, { mayBeReplaced: true });
       const isEmpty = table.rows.length === 0;
       return isEmpty ? undefined : throwIfInvalid(authorsFileOf(path, table, roster), path);
     }

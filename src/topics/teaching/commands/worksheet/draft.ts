@@ -24,14 +24,14 @@ const HEADER = { $schema: undefined, format: 'sameview/assignment', version: 2, 
 /**
  * The assignment that the options describe, with what the instructor has added to the file of an
  * earlier run at `path`. It writes nothing.
- * @param recordPath where the roster is going to be saved, if there is one
+ * @param savedRosterPath where the roster is going to be saved, if there is one
  * @throws CommandError, also if that file is damaged, because it may be the only key to a worksheet
  */
 export async function draftAssignment(
   files: Files,
   typed: AssignmentOptions,
   path: string,
-  recordPath: string | undefined,
+  savedRosterPath: string | undefined,
 ): Promise<{ readonly list: TaskList; readonly draft: AssignmentDraft }> {
   const target = await files.resultFile(path);
   const bytes = await target.read();
@@ -39,7 +39,7 @@ export async function draftAssignment(
 
   const options = withEarlierSettings(typed, earlier);
   const typedList = typedTaskList(options);
-  const roster = options.roster && recordPath && relativeTo(target.path, recordPath);
+  const roster = options.roster && savedRosterPath && relativeTo(target.path, savedRosterPath);
   const keepsPoints = typed.points === undefined;
   const data: AssignmentData = {
     ...HEADER,

@@ -1,10 +1,11 @@
 import type { Context } from '../../../../commands/framework/host/context.js';
+import type { Roster } from '../../class/roster.js';
 import type { Student } from '../../class/student.js';
 import type { SheetVariants } from '../../class/variants.js';
 import type { Worksheet } from '../../worksheet.js';
 import { generateSheets } from '../generate-sheets.js';
 import { noteRosterColumns } from '../roster-options.js';
-import { type RecordedRoster, recordedRoster } from './record.js';
+import { readHandoutRoster } from './saved-roster.js';
 import type { SheetSource } from './source.js';
 
 /** The worksheets for a class. Nothing is rendered or saved yet. */
@@ -15,7 +16,9 @@ export interface Handout {
   readonly copies: readonly Worksheet[];
   /** Whom the file of each copy is named after. */
   readonly recipients: readonly Student[];
-  readonly recorded: RecordedRoster | undefined;
+  readonly roster: Roster | undefined;
+  /** The new contents of the saved roster, unless it is up to date. */
+  readonly rosterToSave: Roster | undefined;
 }
 
 /**
@@ -23,16 +26,16 @@ export interface Handout {
  * @throws CommandError
  */
 export async function generateHandout(context: Context, source: SheetSource): Promise<Handout> {
-  const { list, recordPath } = source;
-  const recorded = await recordedRoster(context.files, list.students, recordPath);
-  const roster = recorded?.roster;
+  const { list, savedRosterPath } = source;
+  const { roster, toSave: rosterToSave } =
+    (await readHandoutRoster(context.files, list.students, savedRosterPath)) ?? {};
   await noteRosterColumns(context, roster, list.students);
 
   const variants = await generateSheets(context, list, roster);
   const { sheets } = variants;
   if (roster === undefined) {
     const recipients = sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
-    return { source, variants, copies: sheets, recipients, recorded };
+    return { source, variants, copies: sheets, recipients, roster, rosterToSave };
   }
 
   // Without generated exercises there is only one worksheet, whatever the roster says.
@@ -40,5 +43,5 @@ export async function generateHandout(context: Context, source: SheetSource): Pr
     ...(sheets[student.variant - 1] ?? sheets[0]!),
     student,
   }));
-  return { source, variants, copies, recipients: roster.students, recorded };
+  return { source, variants, copies, recipients: roster.students, roster, rosterToSave };
 }

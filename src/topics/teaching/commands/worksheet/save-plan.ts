@@ -20,9 +20,9 @@ export interface SavePlan {
   /** Tells the instructor how to get this worksheet again. */
   readonly note?: string | undefined;
   readonly assignment?: PlannedAssignment | undefined;
-  /** The record of each student's variant. */
-  readonly record?: PlannedRecord | undefined;
-  /** An existing assignment file that gets the field `roster`, because it names no record yet. */
+  /** Says who has which variant. */
+  readonly savedRoster?: PlannedRoster | undefined;
+  /** An existing assignment file that gets the field `roster`, because it names none yet. */
   readonly rosterReference?: RosterReference | undefined;
 }
 
@@ -31,7 +31,7 @@ export interface PlannedAssignment extends AssignmentDraft {
   readonly changed?: readonly string[];
 }
 
-export interface PlannedRecord {
+export interface PlannedRoster {
   readonly path: string;
   readonly table: string;
 }
@@ -40,42 +40,42 @@ export interface RosterReference {
   /** The path of the assignment file. */
   readonly path: string;
   readonly file: AssignmentFile;
-  readonly recordPath: string;
+  readonly savedRosterPath: string;
 }
 
 /** Decides what to save. Returns undefined for a key, because printing one saves nothing. */
 export function planSaving(
-  { source, recorded }: Handout,
+  { source, roster, rosterToSave }: Handout,
   request: PrintRequest,
   shell: UserShell | undefined,
 ): SavePlan | undefined {
   if (request.isSolved) return undefined;
 
   const { list, home } = source;
-  const recordPath = recorded && source.recordPath;
-  const record = plannedRecord(recordPath, recorded?.toSave, list);
+  const savedRosterPath = roster && source.savedRosterPath;
+  const savedRoster = plannedRoster(savedRosterPath, rosterToSave, list);
   switch (home.kind) {
     case 'file': {
       const { path, file } = home;
-      const lacksField = recordPath !== undefined && list.students.savedRoster === undefined;
-      const rosterReference = lacksField ? { path, file, recordPath } : undefined;
-      return { when: 'after', record, rosterReference };
+      const lacksField = savedRosterPath !== undefined && list.students.savedRoster === undefined;
+      const rosterReference = lacksField ? { path, file, savedRosterPath } : undefined;
+      return { when: 'after', savedRoster, rosterReference };
     }
     case 'draft':
-      return { ...planDraft(home, list, request, shell), record };
+      return { ...planDraft(home, list, request, shell), savedRoster };
     case 'options':
-      // A roster that names every variant is its own record.
-      return { when: 'before', record: recorded?.roster.isSettled ? undefined : record };
+      // A roster that names every variant needs no saved copy.
+      return { when: 'before', savedRoster: roster?.isSettled ? undefined : savedRoster };
     case 'none':
-      return { when: 'before', note: reproductionNote(list, shell), record };
+      return { when: 'before', note: reproductionNote(list, shell), savedRoster };
   }
 }
 
-function plannedRecord(
+function plannedRoster(
   path: string | undefined,
   roster: Roster | undefined,
   { language = 'en' }: TaskList,
-): PlannedRecord | undefined {
+): PlannedRoster | undefined {
   if (path === undefined || roster === undefined) return undefined;
   return { path, table: rosterFile(roster, LANGUAGES[language]) };
 }

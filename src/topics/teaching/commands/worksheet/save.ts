@@ -6,7 +6,7 @@ import { jsonDocument } from '../../../../support/text/json.js';
 import { shellWord } from '../../../../support/text/shell.js';
 import { flagsOf, relativeTo } from '../assignment-file.js';
 import { backUp, hasOtherRows } from '../backup.js';
-import type { PlannedAssignment, PlannedRecord, RosterReference, SavePlan } from './save-plan.js';
+import type { PlannedAssignment, PlannedRoster, RosterReference, SavePlan } from './save-plan.js';
 
 /** What to say about a file that was saved, and where its previous contents are now. */
 interface SavedFile {
@@ -15,22 +15,26 @@ interface SavedFile {
 }
 
 /**
- * Writes the assignment file and the record of variants.
+ * Writes the assignment file and the saved roster.
  * @returns the notes for the instructor
  * @throws CommandError
  */
 export async function save(context: Context, plan: SavePlan): Promise<readonly string[]> {
   const { files } = context;
   const assignment = plan.assignment && (await saveAssignment(context, plan.assignment));
-  const record = plan.record && (await saveRecord(files, plan.record));
+  const roster = plan.savedRoster && (await saveRoster(files, plan.savedRoster));
   if (plan.rosterReference) await setRoster(files, plan.rosterReference);
 
   // The backup is for the worksheets that were handed out, so it needs their variants too.
   const earlier = plan.assignment?.earlier;
-  if (assignment?.backup && record?.backup && earlier?.fields.worksheet?.roster) {
-    await setRoster(files, { path: assignment.backup, file: earlier, recordPath: record.backup });
+  if (assignment?.backup && roster?.backup && earlier?.fields.worksheet?.roster) {
+    await setRoster(files, {
+      path: assignment.backup,
+      file: earlier,
+      savedRosterPath: roster.backup,
+    });
   }
-  return [plan.note, assignment?.note, record?.note].filter((note) => note !== undefined);
+  return [plan.note, assignment?.note, roster?.note].filter((note) => note !== undefined);
 }
 
 /** Writes the assignment file, after a backup. */
@@ -49,8 +53,8 @@ async function saveAssignment(
   return { note, backup };
 }
 
-/** Writes the record, after a backup if rows would be dropped or changed. */
-async function saveRecord(files: Files, { path, table }: PlannedRecord): Promise<SavedFile> {
+/** Writes the saved roster, after a backup if rows would be dropped or changed. */
+async function saveRoster(files: Files, { path, table }: PlannedRoster): Promise<SavedFile> {
   await files.assertWritable(path);
   const backup = (await hasOtherRows(files, path, [table])) ? await backUp(files, path) : undefined;
   await files.write(path, (sink) => sink.write(table));
@@ -59,8 +63,11 @@ async function saveRecord(files: Files, { path, table }: PlannedRecord): Promise
   return { note: visible(`${path} records each student's variant.${backupNote}`), backup };
 }
 
-async function setRoster(files: Files, { path, file, recordPath }: RosterReference): Promise<void> {
-  const worksheet = { ...file.fields.worksheet, roster: relativeTo(path, recordPath) };
+async function setRoster(
+  files: Files,
+  { path, file, savedRosterPath }: RosterReference,
+): Promise<void> {
+  const worksheet = { ...file.fields.worksheet, roster: relativeTo(path, savedRosterPath) };
   const edited = bytesOf(jsonDocument({ ...file.fields, worksheet }));
   await files.replace(path, await files.readWhole(path), edited);
 }

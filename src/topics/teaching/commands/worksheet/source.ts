@@ -15,8 +15,8 @@ import { assertUnambiguous, isReproducible, withSecrets } from './secrets.js';
 export interface SheetSource {
   readonly list: TaskList;
   readonly home: SheetHome;
-  /** The file that records each student's variant, if there is a place for one. */
-  readonly recordPath: string | undefined;
+  /** The file that says who has which variant, if there is a place for one. */
+  readonly savedRosterPath: string | undefined;
 }
 
 /** What gives the same tasks again, for the key and the grading. */
@@ -45,12 +45,12 @@ export async function sourceFromFile(
   const list = savedTaskList(context, path, file, typed);
   await assertWritable(files, request);
 
-  // Only the field "worksheet" can name a record, and a file without it has no variants.
-  const takesRecord =
+  // Only the field "worksheet" can name a roster, and a file without it has no variants.
+  const canNameRoster =
     file.fields.worksheet && path !== '-' && (await isRegularOrMissing(files, path));
-  const stem = takesRecord ? path.replace(/(?:\.assignment)?\.json$/i, '') : undefined;
-  const recordPath = list.students.savedRoster ?? recordPathOf(stem);
-  return { list, home: { kind: 'file', path, file }, recordPath };
+  const stem = canNameRoster ? path.replace(/(?:\.assignment)?\.json$/i, '') : undefined;
+  const savedRosterPath = list.students.savedRoster ?? savedRosterPathOf(stem);
+  return { list, home: { kind: 'file', path, file }, savedRosterPath };
 }
 
 /**
@@ -66,18 +66,18 @@ export async function sourceFromOptions(
   await assertWritable(files, request);
 
   const stem = await stemOf(files, request);
-  const recordPath = recordPathOf(stem);
+  const savedRosterPath = savedRosterPathOf(stem);
   if (isReproducible(options)) {
-    return { list: typedTaskList(options), home: { kind: 'options' }, recordPath };
+    return { list: typedTaskList(options), home: { kind: 'options' }, savedRosterPath };
   }
   // A scenario must neither depend on the files of an earlier run, nor leave a secret behind.
   if (stem === undefined || isScenario) {
-    return { list: typedTaskList(withSecrets(options)), home: { kind: 'none' }, recordPath };
+    return { list: typedTaskList(withSecrets(options)), home: { kind: 'none' }, savedRosterPath };
   }
 
   const path = `${stem}.assignment.json`;
-  const { list, draft } = await draftAssignment(files, options, path, recordPath);
-  return { list, home: { kind: 'draft', ...draft }, recordPath };
+  const { list, draft } = await draftAssignment(files, options, path, savedRosterPath);
+  return { list, home: { kind: 'draft', ...draft }, savedRosterPath };
 }
 
 /**
@@ -94,7 +94,7 @@ async function stemOf(files: Files, { output, split }: PrintRequest): Promise<st
   return split.replace(/[/\\]+$/, '');
 }
 
-function recordPathOf(stem: string | undefined): string | undefined {
+function savedRosterPathOf(stem: string | undefined): string | undefined {
   return stem && `${stem}-roster.csv`;
 }
 

@@ -77,9 +77,9 @@ async function printNotes(context: Context, notes: readonly string[]): Promise<v
   }
 }
 
-function factsOf({ variants, recorded }: Handout): Facts {
+function factsOf({ variants, roster }: Handout): Facts {
   return {
     exercises: variants.sheets.map(exerciseKeys),
-    students: recorded?.roster.students.map(({ name, variant }) => ({ name, variant })),
+    students: roster?.students.map(({ name, variant }) => ({ name, variant })),
   };
 }
