@@ -2,7 +2,7 @@ import { count } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { finderOf } from '../class/matching.js';
 import type { Student } from '../class/student.js';
-import { type Gradebook, maxPoints, type StudentGrades, totalOf } from '../grading/grade.js';
+import { type Gradebook, maxPoints, type StudentGrades, totalOf } from '../grading/gradebook.js';
 import { pointsIn } from '../points.js';
 import { feedbackHtml } from './feedback.js';
 import type { PlatformGradebook } from './platform-gradebook.js';

@@ -2,13 +2,8 @@ import { type CsvCell, csvRow, withoutFormatCharacters } from '../../../support/
 import { identifierOf } from '../class/student.js';
 import { dialectFor, spreadsheet } from '../class/table.js';
 import type { Assignment } from '../grading/assignment.js';
-import {
-  type Gradebook,
-  maxPoints,
-  pointsOf,
-  type StudentGrades,
-  totalOf,
-} from '../grading/grade.js';
+import { pointsOf } from '../grading/grade.js';
+import { type Gradebook, maxPoints, type StudentGrades, totalOf } from '../grading/gradebook.js';
 import { firstErrors, linesHtml } from './feedback.js';
 import { computedCellOf, formatComputedCell } from './regrade/computed-cell.js';
 

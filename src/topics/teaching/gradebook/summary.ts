@@ -1,15 +1,13 @@
 import { addToGroup, groupBy } from '../../../support/collections/groups.js';
 import { CODES } from '../../../support/input/codes.js';
+import { type Grade, pointsOf, proposedPoints } from '../grading/grade.js';
 import {
-  type Grade,
   type Gradebook,
   gradesToReview,
   maxPoints,
-  pointsOf,
-  proposedPoints,
   type StudentGrades,
   totalOf,
-} from '../grading/grade.js';
+} from '../grading/gradebook.js';
 import { sumOf } from '../points.js';
 
 /** The gradebook as machine-readable data. */

@@ -5,7 +5,8 @@
 
 import { list } from '../../../support/text/list.js';
 import type { Assignment } from './assignment.js';
-import type { Grade, Gradebook } from './grade.js';
+import type { Grade } from './grade.js';
+import type { Gradebook } from './gradebook.js';
 
 /** The assignment without its short answers. */
 export function onlyChains(assignment: Assignment): Assignment {

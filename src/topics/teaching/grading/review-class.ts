@@ -1,14 +1,8 @@
 /* Doubts about a worksheet's grades that only show in the class as a whole. */
 
 import { list } from '../../../support/text/list.js';
-import {
-  type Grade,
-  type Gradebook,
-  hasFault,
-  labelOf,
-  simpleMarking,
-  withGradeWarnings,
-} from './grade.js';
+import { type Grade, hasFault, simpleMarking } from './grade.js';
+import { type Gradebook, labelOf, withGradeWarnings } from './gradebook.js';
 import { leftOpen, missesExercise, variantNames } from './other-variant.js';
 
 /** Leaves the grades open that may be due to the instructor's options, and says what to check. */

@@ -5,8 +5,8 @@ import { needsShell } from '../../../../commands/framework/host/host.js';
 import { perform, Supervisor } from '../../../../commands/framework/host/perform.js';
 import type { Names } from '../../../../support/text/names.js';
 import { type Assignment, isAlgorithmPart } from '../../grading/assignment.js';
-import type { Gradebook } from '../../grading/grade.js';
 import { type ClassSubmissions, gradeClass } from '../../grading/grade-class.js';
+import type { Gradebook } from '../../grading/gradebook.js';
 
 interface RunOptions {
   /** The path of the assignment file. */

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { type Files, unwritable } from '../../../../commands/framework/host/files.js';
-import { type Gradebook, withGradeWarnings } from '../../grading/grade.js';
+import { type Gradebook, withGradeWarnings } from '../../grading/gradebook.js';
 import type { ClassAssignment } from './class-assignment.js';
 import { type PlannedFeedback, planFeedback } from './feedback-files.js';
 import { planFilled } from './filled-gradebook.js';

@@ -1,4 +1,4 @@
-import { type GradeChange, labelOf, type StudentGrades, totalOf } from '../../grading/grade.js';
+import { type GradeChange, labelOf, type StudentGrades, totalOf } from '../../grading/gradebook.js';
 import { pointsIn } from '../../points.js';
 import { TOTAL } from './basis.js';
 import type { EarlierRow } from './earlier-table.js';

@@ -1,6 +1,7 @@
 import { visibleLines } from '../../../../support/text/escape.js';
 import type { Assignment } from '../../grading/assignment.js';
-import { computedPoints, knownSum, pointsOf, type StudentGrades } from '../../grading/grade.js';
+import { computedPoints, pointsOf } from '../../grading/grade.js';
+import { knownSum, type StudentGrades } from '../../grading/gradebook.js';
 import { pointsIn } from '../../points.js';
 import { checkDigits } from '../../salted-seed.js';
 import { firstErrors } from '../feedback.js';

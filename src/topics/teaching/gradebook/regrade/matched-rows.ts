@@ -1,6 +1,6 @@
 import { identifierOf } from '../../class/student.js';
 import type { Assignment } from '../../grading/assignment.js';
-import type { Gradebook, StudentGrades } from '../../grading/grade.js';
+import type { Gradebook, StudentGrades } from '../../grading/gradebook.js';
 import { firstErrors } from '../feedback.js';
 import { computedCellOf } from './computed-cell.js';
 import type { EarlierRow, EarlierTable } from './earlier-table.js';

@@ -2,7 +2,7 @@ import type { Invalid } from '../../../../support/input/diagnostic.js';
 import { quote } from '../../../../support/text/json.js';
 import { rowFault } from '../../class/table.js';
 import type { Assignment } from '../../grading/assignment.js';
-import { type Gradebook, maxPoints, type StudentGrades } from '../../grading/grade.js';
+import { type Gradebook, maxPoints, type StudentGrades } from '../../grading/gradebook.js';
 import { pointsIn } from '../../points.js';
 import { HEADERS } from '../grade-table.js';
 import { TOTAL } from './basis.js';

@@ -1,6 +1,6 @@
 import { quote } from '../../../../support/text/json.js';
 import { list } from '../../../../support/text/list.js';
-import { labelOf, type StudentGrades } from '../../grading/grade.js';
+import { labelOf, type StudentGrades } from '../../grading/gradebook.js';
 import type { MatchedRow } from './matched-rows.js';
 
 /** Rows that have lost their student, probably because the instructor has corrected a name. */

@@ -1,4 +1,4 @@
-import { knownSum } from '../../grading/grade.js';
+import { knownSum } from '../../grading/gradebook.js';
 import { pointsIn } from '../../points.js';
 import { type ComputedCell, type ComputedScore, commentHash } from './computed-cell.js';
 import type { Baseline, EarlierRow } from './earlier-table.js';
