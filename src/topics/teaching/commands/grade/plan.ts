@@ -7,8 +7,9 @@ import { type PlannedFeedback, planFeedback } from './feedback-files.js';
 import { planFilled } from './filled-gradebook.js';
 import type { PlannedScoring } from './new-scoring.js';
 import type { PlannedTable } from './recorded-table.js';
-import { regrade, tablePaths } from './regrade.js';
+import { regrade } from './regrade.js';
 import { planTable } from './save-table.js';
+import { tableModeOf } from './table-mode.js';
 
 /** Everything that one run of `grade` is going to write and to say. */
 export interface GradingPlan {
@@ -36,8 +37,8 @@ export async function planGrading(
   const { files } = context;
   const { options, scoring } = job;
   const authors = job.authors.update;
-  const paths = await tablePaths(files, options);
-  const regraded = await regrade(context, computed, paths);
+  const mode = await tableModeOf(files, options);
+  const regraded = await regrade(context, computed, mode);
 
   const feedback =
     options.feedback === undefined
@@ -49,7 +50,7 @@ export async function planGrading(
       : await planFilled(files, options.gradebook, regraded.book);
   // A table in JSON includes the messages about the other files.
   const warned = withGradeWarnings(regraded.book, feedback?.message, filled?.message);
-  const table = await planTable(files, { ...regraded, book: warned }, paths);
+  const table = await planTable(files, { ...regraded, book: warned }, mode);
 
   assertDistinct(files, [
     options.feedback,
