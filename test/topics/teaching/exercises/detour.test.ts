@@ -2,7 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution, Model } from '../../../../src/kernel/index.js';
 import { DIFFICULTIES } from '../../../../src/topics/teaching/exercise.js';
-import { DEFAULT_EXERCISES, EXERCISE_NAMES, SUBJECTS } from '../../../../src/topics/teaching/exercise-types.js';
+import {
+  DEFAULT_EXERCISES,
+  EXERCISE_NAMES,
+  SUBJECTS,
+} from '../../../../src/topics/teaching/exercise-types.js';
 import { executionsBetween } from '../../../../src/topics/teaching/exercises/executions-between.js';
 import { draws, law, slowTest } from '../../../law.js';
 import { isCorrect, isDelivered, Names, viewsOf } from '../../../oracle/views.js';
