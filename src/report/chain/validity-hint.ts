@@ -3,8 +3,10 @@ import { type Model, modelFault } from '../../kernel/model/model.js';
 import type { RejectedChain } from '../../proof/check/checked-chain.js';
 import type { ChainFault } from '../../proof/faults/faults.js';
 import type { ChainRequirements } from '../../proof/requirements/requirements.js';
-import { NEEDS_STANDARD_VALIDITY } from '../../report/chain/conclusion.js';
 import { whyNoProof } from '../../similarity/generate/provable.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { capitalize } from '../../support/text/capitalize.js';
+import { NEEDS_STANDARD_VALIDITY } from './conclusion.js';
 
 const PROVES_STANDARD_BOUND = `the chain ${NEEDS_STANDARD_VALIDITY}`;
 
@@ -13,10 +15,31 @@ const ALLOWS_END =
   'are all equal';
 
 /**
+ * Extends the hint of a chain's first error if standard validity would allow the rejected end.
+ * @param hasGoals whether the open goals are shown too
+ */
+export function withValidityHint(
+  error: Diagnostic,
+  chain: RejectedChain,
+  { hasGoals }: { readonly hasGoals: boolean },
+): Diagnostic {
+  const hint = validityHint(chain, { isBrief: hasGoals || error.fix !== undefined });
+  if (hint === undefined) {
+    return error;
+  }
+  if (!error.hint) {
+    return { ...error, hint };
+  }
+  // The hint of a fix comes last, because the edit is printed below it.
+  const both = error.fix ? `${hint}. ${capitalize(error.hint)}` : `${error.hint}; ${hint}`;
+  return { ...error, hint: both };
+}
+
+/**
  * Returns a hint if a rejected end would be valid under standard validity.
  * @param isBrief whether to mention it only for a chain that is then a proof
  */
-export function validityHint(
+function validityHint(
   { model, faulty, gaps, requirements }: RejectedChain,
   { isBrief }: { readonly isBrief: boolean },
 ): string | undefined {
