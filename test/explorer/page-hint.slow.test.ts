@@ -5,6 +5,7 @@ import { givenChainSubject } from '../../src/explorer/subject/given-chain.js';
 import { sameview } from '../app/cli/sameview.js';
 import { draws, law, premise } from '../law.js';
 import { draftsOf, PROOFS } from '../proof/fix/drafts.js';
+import { expectHints, hintsIn, hintsInEditor, hintsOnPage } from './hints.js';
 
 const DRAFTS = Object.values(PROOFS).flatMap((proof) =>
   draftsOf(proof).map(({ lines }) => `sameview/chain 2\n${lines.join('\n')}\n`),
@@ -44,4 +45,37 @@ test('a chain that names p0 is never told to count from p1', async () => {
   const { fault } = await inEditor(text);
   expect(fault?.hint).toBe('this chain counts from p0, so its last process is p2');
   expect((await errorOnPage(text)).hint).toContain('did you mean p0@1-p2');
+});
+
+const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
+const chain = (steps: string, model = 'n=3 f=1') => `sameview/chain 1\n${model}\n${steps}\n`;
+const LEMMAS = await generated('-n 4 -f 2 --format proof');
+
+test.for([
+  ['too few rounds', await generated('-n 4 -f 2 -r 1')],
+  ['too few rounds in a proof with lemmas', await generated('-n 4 -f 2 -r 1 --format proof')],
+  ['a skipped second proof', `000 ~ 111\n${await generated('-n 3 -f 1')}`],
+  ['a syntax error', chain('000\n~p1 000 p0@@1')],
+  ['a round that does not exist', chain('000\n~p1 000 p0@2-p2')],
+  ['a step that is too big', chain('0000\n~p1 0000 p0@1', 'n=4 f=2')],
+  ['pieces that do not join', chain('000\n~p1 000 p0@1-p2\n\n111\n~p1 111 p0@1-p2')],
+  ['a false lemma', LEMMAS.replace('k+1', 'k')],
+] as const)('the page and its editor have the hints that check gives for %s', async ([, text]) => {
+  const { stdout, stderr } = await sameview('check -', { stdin: text });
+  const hints = hintsIn(stdout + stderr);
+  expect(hints).not.toEqual([]);
+  expectHints(await hintsOnPage(text), hints);
+  expectHints(await hintsInEditor(await inEditor(text)), hints);
+});
+
+test('a chain that misses a required end gets the hint and the goals on its page', async () => {
+  const text = chain('000\n~p1 000 p0@1-p2');
+  const { stdout } = await sameview('check - --claim bound', { stdin: text });
+  const page = await givenChainSubject([Buffer.from(text)], 'a.chain', { claim: 'bound' });
+  assert(page.kind === 'subject' && page.subject.kind === 'given');
+
+  const { verdict } = page.subject;
+  assert(verdict.kind === 'unfinished');
+  expect(hintsIn(stdout)).not.toEqual([]);
+  expectHints(verdict.advice?.join('\n') ?? '', hintsIn(stdout));
 });

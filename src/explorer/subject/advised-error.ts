@@ -1,6 +1,7 @@
 import { firstErrorWithFix } from '../../proof/advice/choose-advice.js';
 import { diagnosisOf } from '../../proof/advice/diagnosis.js';
 import type { RejectedChain } from '../../proof/check/checked-chain.js';
+import { withValidityHint } from '../../report/chain/validity-hint.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 
 export interface AdviceOptions {
@@ -25,7 +26,8 @@ export async function advisedError(
 ): Promise<AdvisedError> {
   const diagnosis = await diagnosisOf(checked, 'all', renumberingOf?.(checked));
   const { shown, diagnostics } = diagnosis;
-  const fixed = searchesFix ? await firstErrorWithFix(checked, diagnosis) : diagnostics[0];
+  const first = searchesFix ? await firstErrorWithFix(checked, diagnosis) : diagnostics[0];
+  const fixed = withValidityHint(first, shown, { hasGoals: false });
   const { fix: _, ...withoutEdit } = fixed;
   return { shown, error: terminal ? fixed : withoutEdit };
 }

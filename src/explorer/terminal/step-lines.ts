@@ -122,8 +122,12 @@ function reasonLines(
     ];
   }
   if (level.parent) return own;
-  if (subject.kind === 'given' && subject.verdict.kind !== 'rejected')
-    return [...own, ...prose(capitalize(subject.verdict.words.join(' ')), width)];
+  if (subject.kind === 'given' && subject.verdict.kind !== 'rejected') {
+    const { words, advice = [] } = subject.verdict;
+    const hintLines = advice.flatMap((hint) => `hint: ${hint}`.split('\n'));
+    const paragraphs = [capitalize(words.join(' ')), ...hintLines];
+    return [...own, ...paragraphs.flatMap((text) => prose(text, width))];
+  }
   const stop = 'theorem' in subject && contradictionStop(level, shown.names, subject.theorem);
   return stop ? [...own, ...prose(`${stop.text![0]![1]} ${stop.result}`, width)] : own;
 }

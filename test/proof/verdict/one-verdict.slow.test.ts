@@ -5,6 +5,7 @@ import { verdictOf } from '../../../src/app/playground/result/verdict.js';
 import { checkSource } from '../../../src/explorer/editing/check-source.js';
 import { check, verify } from '../../../src/index.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { expectHints, hintsIn, hintsInEditor, hintsOnPage } from '../../explorer/hints.js';
 import { draws, law } from '../../law.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
@@ -93,11 +94,12 @@ async function commandVerdict(line: string, stdin: string) {
     expect(WORD.exec(printed.stdout)?.[1]).toBe(report.verdict);
   }
   expect([printed.exit, exit]).toEqual(Array(2).fill(EXIT_CODES[report.verdict as 'accepted']));
-  return { exit, data, word: report.verdict, shortfalls: report.shortfalls ?? [] };
+  const hints = hintsIn(printed.stdout + printed.stderr);
+  return { exit, data, hints, word: report.verdict, shortfalls: report.shortfalls ?? [] };
 }
 
-law([text], { numRuns: draws(2400) })('every interface gives the same word', async (stdin) => {
-  const { word, shortfalls, exit, data } = await commandVerdict('check -', stdin);
+law([text], { numRuns: draws(2400) })('every interface gives the same verdict', async (stdin) => {
+  const { word, shortfalls, exit, data, hints } = await commandVerdict('check -', stdin);
   expect(shortfalls.length > 0).toBe(word === 'unfinished');
   expect((await commandVerdict('verify -', stdin)).word).toBe(word);
 
@@ -118,7 +120,10 @@ law([text], { numRuns: draws(2400) })('every interface gives the same word', asy
 
   const { signal } = new AbortController();
   const source = { file: `mine.${format}`, text: stdin, line: '' };
-  expect(inEditors).toContain((await checkSource(source, signal)).verdict);
+  const edited = await checkSource(source, signal);
+  expect(inEditors).toContain(edited.verdict);
+  expectHints(await hintsInEditor(edited), hints);
+  expectHints(await hintsOnPage(stdin), hints);
 
   const findings = (await diagnose(stdin, format, signal)).filter(({ code }) => code !== 'guess');
   expect(findings.length === 0).toBe(word === 'accepted');

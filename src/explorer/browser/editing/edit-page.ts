@@ -14,6 +14,7 @@ import { Documents } from '../../editor/store/documents.js';
 import { isSameSession, type Session } from '../../editor/store/session.js';
 import { rejectionOf } from '../../embedded-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
+import { hintSentence } from '../../views/rejection-words.js';
 import { fill, h, set } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
 import { embeddedText } from '../frame/embedded.js';
@@ -200,8 +201,9 @@ export class EditPage implements Mode {
   async #showStatus(signal: AbortSignal): Promise<void> {
     const status = await checkSource(this.#source, signal);
     if (signal.aborted) return;
-    const { verdict, tone, words, fault } = status;
-    fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), words);
+    const { verdict, tone, words, hints = [], fault } = status;
+    const sentences = [words ?? [], hints.map(hintSentence)].flat().join(' ');
+    fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), sentences);
     // A rejected proof has no chain to show.
     const hasLinks = verdict === 'rejected' && formatOf(this.#source) === 'chain';
     this.#leave.disabled = fault !== undefined && !hasLinks;
