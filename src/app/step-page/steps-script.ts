@@ -5,6 +5,7 @@ import { header, mainPane, openPage } from '../../explorer/browser/frame/page-fr
 import { listenTo } from '../../explorer/browser/keys.js';
 import { explained } from '../../explorer/browser/views/glossary-panel.js';
 import { textButton } from '../../explorer/browser/widgets/controls.js';
+import { DownloadMenu } from '../../explorer/browser/widgets/download.js';
 import { PositionBar } from '../../explorer/browser/widgets/position-bar.js';
 import { clamp } from '../../explorer/position.js';
 import type { SteppedSubject } from '../../explorer/subject/subject.js';
@@ -53,7 +54,7 @@ function showSteps(
       verdict: h('div', { class: 'verdict', 'data-tone': verdict.tone }, words),
       facts: [file],
       help: 'run',
-      picture: () => ({ name: `step-${current}`, figure: view.figure(current) }),
+      download: new DownloadMenu(() => ({ name: `step-${current}`, figure: view.figure(current) })),
     }),
     h('div', { class: 'columns run' }, outline, main),
     bar.element,

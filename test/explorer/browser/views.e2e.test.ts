@@ -44,15 +44,20 @@ describe('the proof animation', () => {
   });
 });
 
-test('saving the diagram exports the one in the open tab', async () => {
+test('saving the diagram exports the one in the open tab, or is disabled', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=6');
   for (const [name, words] of [
+    ['Executions', 'before and after'],
     ['Animation', '2 of 2 crashes'],
     ['Who knows', 'It leaks'],
   ] as const) {
     await visit.choose(name);
     expect((await visit.savedPicture('SVG')).text).toContain(words);
   }
+
+  await visit.page.getByLabel('View', { exact: true }).selectOption('process');
+  await visit.page.getByText('Download', { exact: true }).click({ force: true });
+  expect(await visit.count('.tools .menu:not([open]) [aria-disabled=true]')).toBe(1);
 });
 
 describe('the glossary', () => {

@@ -4,7 +4,7 @@ import { type Child, each, h, label } from '../dom.js';
 import { listenTo } from '../keys.js';
 import { setGlossary, toggleGlossary } from '../views/glossary-panel.js';
 import { button, themeButton } from '../widgets/controls.js';
-import { type Downloadable, downloadMenu } from '../widgets/download.js';
+import type { DownloadMenu } from '../widgets/download.js';
 import { embeddedText } from './embedded.js';
 import { type HelpPage, helpButton } from './help.js';
 
@@ -40,20 +40,20 @@ export interface Heading {
   readonly picker?: HTMLElement | undefined;
   readonly facts: readonly string[];
   readonly help: HelpPage;
-  readonly picture: () => Downloadable;
+  readonly download: DownloadMenu;
   /** Whether the page also includes the lesson. */
   readonly hasLesson?: boolean;
 }
 
 /** The header: the page's subject and verdict, with the page-wide tools on the right. */
 export function header(heading: Heading): HTMLElement {
-  const { title, verdict, picker, facts, help, picture, hasLesson } = heading;
+  const { title, verdict, picker, facts, help, download, hasLesson } = heading;
   document.title = `sameview: ${title}`;
   const list = each('li', facts.map(label));
   const tools = [
     ...(hasEditor() ? [modeLink('edit', 'Edit')] : []),
     ...(hasLesson ? [modeLink('lesson', 'Lesson')] : []),
-    downloadMenu(picture),
+    download.element,
     button('Glossary', 'Glossary (g)', toggleGlossary),
     themeButton(),
     helpButton(help),

@@ -74,7 +74,7 @@ export class LinkView {
     const { before, after, names } = link;
     set(this.#pair, 'data-single', before.index === after.index ? 'true' : undefined);
     for (const [i, step] of [before, after].entries()) {
-      const name = step.name ?? SIDES[i]!;
+      const name = nameOf(step, i);
       fill(
         this.#captions[i]!,
         captionOf({ ...step, name }, names),
@@ -88,9 +88,13 @@ export class LinkView {
 
   /** Both diagrams as one figure to download. Call `show` first. */
   figure(): Figure {
-    const { level, before, after, names } = this.#link;
+    const { level, before, after, names, forcedAt } = this.#link;
     const steps = level.links === 0n ? [before] : [before, after];
-    const cells = this.#cells(this.#viewport()).slice(0, steps.length);
+    // The page has the decisions in its captions, and the figure has them below its diagrams.
+    const cells = this.#cells(this.#viewport()).flatMap((cell, i) => {
+      const step = steps[i];
+      return step ? { ...cell, diagram: { ...cell.diagram, decision: forcedAt(step) } } : [];
+    });
     const summaries = steps.map(({ execution }) => executionSummary(execution, names));
     const both = picture(cells.map((it) => it.name).join(' and '), summaries.join(' and '), cells);
     return layOutPicture(both, { size: 'full', width: 1400 });
@@ -175,8 +179,8 @@ export class LinkView {
       messages,
       decisions,
     });
-    return [before, after].map(({ index }, i) => {
-      const cell = { diagram: diagrams[i]!, name: `execution ${positionText(index)}` };
+    return [before, after].map((step, i) => {
+      const cell = { diagram: diagrams[i]!, name: nameOf(step, i) };
       return namedCell({ ...cell, relation: i === 0 ? undefined : this.#relationOf() }, names);
     });
   }
@@ -226,7 +230,10 @@ export class LinkView {
   }
 }
 
-const SIDES = ['before', 'after'];
+/** The execution's own name, or else its side of the pair. */
+function nameOf({ name }: NumberedStep, side: number): string {
+  return name ?? (side === 0 ? 'before' : 'after');
+}
 
 function captionOf({ index, execution, name = '' }: NumberedStep, names: Names): readonly Node[] {
   const summary = executionSummary(execution, names);

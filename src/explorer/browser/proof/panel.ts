@@ -22,7 +22,7 @@ export interface Panel {
   /** Whether the panel highlights the view of one process, which the reader can select. */
   readonly hasViewer: boolean;
   show(link: ShownLink): void;
-  /** The figure to download. Defaults to the executions. */
+  /** The view as a figure. Without one, the download menu is disabled. */
   figure?(): Figure;
 }
 

@@ -1,7 +1,7 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import { svg } from '../../../draw/render/svg.js';
 import { tikz } from '../../../draw/render/tikz.js';
-import { h } from '../dom.js';
+import { h, set } from '../dom.js';
 import { popUp, textButton } from './controls.js';
 
 /** A figure and its file name, without the extension. */
@@ -25,17 +25,35 @@ const FORMATS: Readonly<Record<string, (name: string, figure: Figure) => void>> 
 };
 
 /** The menu that saves the current figure as a file. */
-export function downloadMenu(current: () => Downloadable, title = 'Download'): HTMLElement {
-  const entries = Object.entries(FORMATS).map(([format, write]) => {
-    const onclick = (): void => {
-      menu.open = false;
-      const { name, figure } = current();
-      write(name, figure);
-    };
-    return textButton(format, onclick);
-  });
-  const menu = popUp(title, 'Download the diagram', entries);
-  return menu;
+export class DownloadMenu {
+  readonly element: HTMLDetailsElement;
+  #current: (() => Downloadable) | undefined;
+
+  constructor(current?: () => Downloadable, title = 'Download') {
+    const entries = Object.entries(FORMATS).map(([format, write]) =>
+      textButton(format, () => {
+        this.element.open = false;
+        const file = this.#current?.();
+        if (file) write(file.name, file.figure);
+      }),
+    );
+    this.element = popUp(title, '', entries);
+    this.element.addEventListener('click', (event) => {
+      if (this.#current === undefined) event.preventDefault();
+    });
+    this.offer(current);
+  }
+
+  /** Sets what is saved. Without a figure, the menu is disabled. */
+  offer(current: (() => Downloadable) | undefined): void {
+    this.#current = current;
+    if (current === undefined) this.element.open = false;
+
+    const summary = this.element.querySelector('summary');
+    if (summary === null) return;
+    set(summary, 'aria-disabled', current ? undefined : 'true');
+    set(summary, 'title', current ? 'Download the diagram' : 'This view cannot be downloaded');
+  }
 }
 
 export function svgBlob(content: string): Blob {

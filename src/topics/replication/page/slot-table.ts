@@ -2,7 +2,7 @@ import type { Figure } from '../../../draw/layout/figure.js';
 import { slotFigure } from '../../../draw/slots/slot-figure.js';
 import { cellText, type SlotTables } from '../../../draw/slots/slot-tables.js';
 import { each, fill, h, headerRow } from '../../../explorer/browser/dom.js';
-import { downloadMenu } from '../../../explorer/browser/widgets/download.js';
+import { DownloadMenu } from '../../../explorer/browser/widgets/download.js';
 import { blockElement } from '../../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun } from '../../../explorer/subject/subject.js';
 import { PAXOS_WORDS, slotTables } from '../report/slot-grid.js';
@@ -14,7 +14,7 @@ const ZOOM = 1.25;
 /** Shows slots by server, as a downloadable figure and as a table for screen readers. */
 export class SlotView {
   readonly element = h('figure', { class: 'slot-table' });
-  readonly #menu = downloadMenu(
+  readonly #menu = new DownloadMenu(
     () => ({ name: `slots-${this.#step}`, figure: this.figure() }),
     'Save the table',
   );
@@ -32,7 +32,12 @@ export class SlotView {
     const figure = slotFigure(bare, this.#width);
     const scale = Math.min(zoom, room / figure.width);
     const table = h('div', { class: 'hidden' }, h('table', { class: 'slots' }, rowsOf(tables)));
-    fill(this.element, blockElement(figure, scale, { 'aria-hidden': 'true' }), table, this.#menu);
+    fill(
+      this.element,
+      blockElement(figure, scale, { 'aria-hidden': 'true' }),
+      table,
+      this.#menu.element,
+    );
   }
 
   figure(): Figure {

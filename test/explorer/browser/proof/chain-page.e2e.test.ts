@@ -154,9 +154,9 @@ describe('the page of a generated chain', () => {
   test('saves the diagram as SVG, TikZ and PNG', async () => {
     const visit = await chromium.explore('-n 4 -f 1');
     for (const [format, name, start] of [
-      ['SVG', 'link-1.svg', /^<svg xmlns=/],
-      ['TikZ', 'link-1.tex', /^\\documentclass/],
-      ['PNG', 'link-1.png', /^.PNG/],
+      ['SVG', 'stop-goal.svg', /^<svg xmlns=/],
+      ['TikZ', 'stop-goal.tex', /^\\documentclass/],
+      ['PNG', 'stop-goal.png', /^.PNG/],
     ] as const)
       expect(await visit.savedPicture(format)).toEqual({
         name,

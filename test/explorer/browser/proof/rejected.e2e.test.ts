@@ -110,5 +110,5 @@ test('a single execution gets no witness, no comparison and no check of its link
   expect(await visit.text('.below')).not.toMatch(/seen by|same view/);
   expect(await visit.text('.map')).not.toContain('~');
   expect(await visit.count('.check')).toBe(0);
-  expect((await visit.savedPicture('SVG')).text).not.toContain('execution 0 and');
+  expect((await visit.savedPicture('SVG')).text).not.toContain(' and after');
 });
