@@ -1,6 +1,6 @@
-import type { Diagram } from '../../draw/model/diagram.js';
+import type { Arrow, Diagram } from '../../draw/model/diagram.js';
 import { grid, type Spot } from '../../draw/model/grid.js';
-import type { AnnotatedRun } from '../../explorer/subject/subject.js';
+import type { AnnotatedRun, RunStep } from '../../explorer/subject/subject.js';
 import type { Prefix } from '../../model/events/causal.js';
 import type { Event, Run } from '../../model/events/run.js';
 import { logPart } from '../../topics/replication/page/log-part.js';
@@ -17,18 +17,32 @@ import { withNames } from '../../topics/rollback-recovery/report/row-names.js';
  */
 export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const { steps } = subject;
-  const { blamed, learned, phase } = steps[step]!;
+  const { blamed, learned, phase, inTransit } = steps[step]!;
   const { run, lengthsOf } = partAround(subject, step);
   const kept = lengthsOf(steps[step]!.kept);
   const drawn = withNames(stageDiagram(run, { kept, orphan: blamed }), subject.names);
   if (phase === 'running') return withoutCrashes(drawn);
-  if (phase === 'recovered') return { ...drawn, rollbacks: [] };
+  if (phase === 'recovered') {
+    const arrows = drawn.arrows.map((arrow) => afterRecovery(arrow, inTransit));
+    return { ...drawn, arrows, rollbacks: [] };
+  }
   if (learned === undefined) return drawn;
   const current = messagesOf(run, step === 0 ? kept : lengthsOf(steps[step - 1]!.kept), kept);
   const arrows = drawn.arrows.map((arrow) =>
     current.has(arrow.message) ? arrow : { ...arrow, label: undefined },
   );
   return { ...drawn, arrows };
+}
+
+/** The share of its way after which a message that is lost in transit stops. */
+const LOST_REACH = 0.85;
+
+/** A message in transit is not undone, because its send is kept. It is lost, or arrives again. */
+function afterRecovery(arrow: Arrow, inTransit: RunStep['inTransit']): Arrow {
+  if (inTransit?.lost.includes(arrow.message)) {
+    return { ...arrow, fate: 'lost', emphasis: 'plain', reach: LOST_REACH };
+  }
+  return inTransit?.replayed.includes(arrow.message) ? { ...arrow, emphasis: 'plain' } : arrow;
 }
 
 /** Where a log's diagram shows the latest event up to this step. Undefined before the first. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import {
   isRollback,
   runExcerpt,
@@ -57,6 +57,19 @@ describe('the domino effect step by step', async () => {
       expect(path).toEqual(path.toSorted((a, b) => b - a));
     }
   });
+});
+
+test('the last step draws a message that is lost in transit as lost, not as undone', async () => {
+  const result = await readRun([Buffer.from('p0: m1! [] m2?\np1: [] m1? m2! x\n')]);
+  assert(result.kind === 'run');
+  const page = recoverySubject(result, 'lost.run');
+  assert(page.kind === 'subject' && page.subject.kind === 'run');
+
+  expect(stepDiagram(page.subject, page.subject.steps.length - 1).arrows).toMatchObject([
+    { label: 'm1', fate: 'lost', emphasis: 'plain' },
+    { label: 'm2', fate: 'received', emphasis: 'muted' },
+  ]);
+  expect(stepDiagram(page.subject, 0).arrows[0]?.fate).toBe('received');
 });
 
 /** Requests in a row, while messages of one server come late. */

@@ -84,7 +84,15 @@ function stepsOf(subject: NamedRun, recovery: Recovery): readonly RunStep[] {
       rollbackStep,
     ];
   });
-  return [run, ...steps, { words: RECOVERED_TEXT, kept: stages.at(-1)!.kept, phase: 'recovered' }];
+
+  const { lost, replayed } = recovery.inTransit;
+  const recovered: RunStep = {
+    words: RECOVERED_TEXT,
+    kept: stages.at(-1)!.kept,
+    phase: 'recovered',
+    inTransit: { lost, replayed },
+  };
+  return [run, ...steps, recovered];
 }
 
 function orphanText(subject: NamedRun, { pattern }: Recovery, orphan: number): string {
