@@ -1,7 +1,9 @@
+import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { h, set } from '../../explorer/browser/dom.js';
 import { Drawing } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
+import { scrollDistance } from './frame-scroll.js';
 import { isRollback, latestSpot, stepDiagram, sweepingLine } from './step-diagram.js';
 
 /** With more messages than this, a frame takes too long to draw. */
@@ -50,18 +52,25 @@ export class RunDrawing {
     if (this.#isLog) this.#scrollTo(step);
   }
 
-  /** Centres the step's event in the frame, unless it is already near the middle. */
+  /** The legend's words for a step's diagram. */
+  legendWordsFor(diagram: Diagram): LegendWords {
+    return this.#drawing.legendWordsFor(diagram);
+  }
+
+  /** Makes the frame tall enough for a panel, and scrolls to the panel with the step's event. */
   #scrollTo(step: number): void {
+    const { element } = this;
+    element.style.setProperty('--panel-height', `${Math.ceil(this.#drawing.panelHeight)}px`);
+
     const spot = latestSpot(this.subject, step);
-    const y = spot && this.#drawing.clientYOf(spot);
-    if (y === undefined) {
-      this.element.scrollTop = 0;
+    const panel = spot && this.#drawing.placeOf(spot);
+    if (panel === undefined) {
+      element.scrollTop = 0;
       return;
     }
 
-    const { top, height } = this.element.getBoundingClientRect();
-    const offset = y - (top + height / 2);
-    if (Math.abs(offset) > height / 4) this.element.scrollTop += offset;
+    const top = element.getBoundingClientRect().top + element.clientTop;
+    element.scrollTop += scrollDistance({ top, height: element.clientHeight }, panel);
   }
 }
 

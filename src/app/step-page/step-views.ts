@@ -51,7 +51,8 @@ export function runView(subject: AnnotatedRun): StepView {
       const name = table ? undefined : words;
       const cell = { diagram: stepDiagram(subject, step), name, relation: undefined };
       const shown = picture(title, table?.description ?? words, [cell]);
-      const diagram = layOutPicture(shown, { size: 'full', width, legend: table && LEGEND });
+      const legend = drawing.legendWordsFor(cell.diagram);
+      const diagram = layOutPicture(shown, { size: 'full', width, legend });
       return table ? { ...diagram, ...stack([table, diagram], 0, 'left') } : diagram;
     },
   };
@@ -59,8 +60,6 @@ export function runView(subject: AnnotatedRun): StepView {
 
 /** The extra width a saved figure needs for its diagram to wrap as it does on the page. */
 const MARGINS = 20;
-
-const LEGEND = { kept: 'done', cut: 'current states' };
 
 const DOUBLES =
   'A double is a copy of a process with a fixed input. Each double follows the algorithm and ' +

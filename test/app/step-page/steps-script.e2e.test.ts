@@ -85,6 +85,12 @@ describe('the page of a run', () => {
     expect((await visit.page.locator('h2.link-title').boundingBox())!.y).toBeGreaterThan(0);
     await visit.press('Home', 'ArrowRight');
     expect(await seen()).toEqual([true, false]);
+    if (width < 1280) return;
+
+    const lastServer = await frame.locator('svg').first().getByText('p2').first().boundingBox();
+    const bar = await visit.page.locator('.bar').boundingBox();
+    const { y, height } = (await frame.boundingBox()) ?? { y: 0, height: 0 };
+    expect(lastServer?.y).toBeLessThan(Math.min(y + height, bar?.y ?? 0) - 20);
   });
 
   test('names the messages that are lost in transit, as recover does', async () => {

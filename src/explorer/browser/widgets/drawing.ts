@@ -19,6 +19,13 @@ export const [MIN_SCALE, MAX_SCALE] = [0.92, 1.4];
 /** Legend labels that also suit a run in progress, as shown on a page. */
 const LEGEND_LABELS: LegendWords = { cut: 'current states' };
 
+/** A panel and a spot in it, in pixels from the window's top. */
+export interface PanelPlace {
+  readonly top: number;
+  readonly height: number;
+  readonly y: number;
+}
+
 /** A diagram with its legend. It is redrawn whenever the available space changes. */
 export class Drawing {
   readonly #panels = h('div', { class: 'drawing' });
@@ -45,19 +52,28 @@ export class Drawing {
     const fitScale = width / Math.max(...panels.map((it) => it.width));
     const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
     fill(this.#panels, panelElements(panels, description, scale));
-    // A finished recovery is no longer in progress, and its cut is the recovery line.
-    const labels = diagram.rollbacks ? {} : { ...LEGEND_LABELS, ...this.labels };
-    fill(this.#legend, legendOf([diagram], labels).map(legendItem));
+    fill(this.#legend, legendOf([diagram], this.legendWordsFor(diagram)).map(legendItem));
   }
 
-  /** How far below the window's top a spot of the diagram is, in whichever panel has it. */
-  clientYOf({ row, column }: Pick<Spot, 'row' | 'column'>): number | undefined {
+  legendWordsFor({ rollbacks }: Diagram): LegendWords {
+    // A finished recovery is no longer in progress, and its cut is the recovery line.
+    return rollbacks ? { lost: 'lost in transit' } : { ...LEGEND_LABELS, ...this.labels };
+  }
+
+  /** The height of the tallest panel, in pixels. */
+  get panelHeight(): number {
+    const heights = [...this.#panels.children].map((it) => it.getBoundingClientRect().height);
+    return Math.max(0, ...heights);
+  }
+
+  /** Where the window shows a spot of the diagram, and the panel that has it. */
+  placeOf({ row, column }: Pick<Spot, 'row' | 'column'>): PanelPlace | undefined {
     let columns = 0;
     for (const [index, geometry] of this.#geometries.entries()) {
       columns += geometry.diagram.columns.length;
       if (column < columns) {
-        const { top, width } = this.#panels.children[index]!.getBoundingClientRect();
-        return top + (geometry.y(row) * width) / geometry.width;
+        const { top, width, height } = this.#panels.children[index]!.getBoundingClientRect();
+        return { top, height, y: top + (geometry.y(row) * width) / geometry.width };
       }
     }
     return undefined;

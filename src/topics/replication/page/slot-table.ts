@@ -8,8 +8,11 @@ import type { AnnotatedRun } from '../../../explorer/subject/subject.js';
 import { PAXOS_WORDS, slotTables } from '../report/slot-grid.js';
 import { logPart } from './log-part.js';
 
-/** Figures are laid out for print, so they are enlarged by this factor on wide screens. */
+/** Figures are laid out for print, so they are enlarged by this factor on large screens. */
 const ZOOM = 1.25;
+
+/** In less room than this, in pixels, an enlarged table would crowd out the diagram below it. */
+const LARGE = { width: 600, height: 960 };
 
 /** Shows slots by server, as a downloadable figure and as a table for screen readers. */
 export class SlotView {
@@ -24,7 +27,7 @@ export class SlotView {
   constructor(readonly subject: AnnotatedRun) {}
 
   show(step: number, room: number): void {
-    const zoom = room < 600 ? 1 : ZOOM;
+    const zoom = room < LARGE.width || window.innerHeight < LARGE.height ? 1 : ZOOM;
     [this.#step, this.#width] = [step, room / zoom];
     const tables = this.#tables();
     // Omit the caption, because the page already uses it as its heading.
