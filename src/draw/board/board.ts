@@ -12,6 +12,8 @@ export interface Board {
   /** Compares the previous execution (`first`) with the one that is drawn (`second`). */
   readonly comparison: Comparison;
   readonly names?: Names | undefined;
+  /** The names of the values from 0, if only the legend has room for them. */
+  readonly valueLegend?: readonly string[] | undefined;
   /**
    * What orange marks: nothing, who notices the last change (`step`), or who learns of the only
    * input 0 (`zero`). With `zero`, the first execution is the same one with all inputs 1, so a

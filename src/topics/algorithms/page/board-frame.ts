@@ -7,9 +7,10 @@ import {
 import { EARLY_DECISION_SIZE } from '../../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../../draw/board/board-layout.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
+import { withValuesFitting } from '../../../draw/board/numbered-values.js';
 import { stretchOf } from '../../../draw/board/value-room.js';
 import { h, set } from '../../../explorer/browser/dom.js';
-import { BoardView } from '../../../explorer/browser/widgets/board-view.js';
+import { BoardView, sizeOf } from '../../../explorer/browser/widgets/board-view.js';
 import { pinnedColumn } from './pinned-column.js';
 
 /** The width of the pinned decisions with their margin, in the board's units. */
@@ -23,6 +24,8 @@ export class BoardFrame {
   readonly element: HTMLElement;
   readonly legend: HTMLElement;
   readonly #view: BoardView;
+  /** The board that was passed to `show`, and the one that is drawn in the frame's width. */
+  #given: Board | undefined;
   #board: Board | undefined;
   /** The round and the widths for which the frame was last scrolled. */
   #scrolledFor = '';
@@ -46,16 +49,30 @@ export class BoardFrame {
       element,
       pinnedColumn(element, 'decisions'),
     );
+    new ResizeObserver(() => requestAnimationFrame(() => this.#refit())).observe(this.element);
   }
 
-  show(board: Board): void {
+  show(given: Board): void {
+    const board = this.#fitting(given);
     const { width, height } = minimumSize(board);
+    this.#given = given;
     this.#board = board;
     Object.assign(this.#view.element.style, {
       minWidth: `${width}em`,
       height: `${height}em`,
     });
     this.#view.show(board);
+  }
+
+  #fitting(board: Board): Board {
+    const [width] = sizeOf(this.element);
+    return width > 0 ? withValuesFitting(board, width) : board;
+  }
+
+  /** Redraws the board if the frame has gained or lost the room for the values' names. */
+  #refit(): void {
+    const given = this.#given;
+    if (given && this.#fitting(given).valueLegend !== this.#board?.valueLegend) this.show(given);
   }
 
   /** The name of the input handle at this height of the window, even if it is scrolled away. */
