@@ -29,6 +29,16 @@ export class TourTrail {
     this.#lastStop = stop ?? this.#lastStop;
   }
 
+  /** Returns a function that makes the trail forget every later visit. */
+  bookmark(): () => void {
+    const lastStop = this.#lastStop;
+    const opened = this.#opened;
+    return () => {
+      this.#lastStop = lastStop;
+      this.#opened = opened;
+    };
+  }
+
   get hasVisitedStop(): boolean {
     return this.#lastStop !== undefined;
   }

@@ -50,3 +50,14 @@ test('on the tour, Back leads to the previous stop, and is disabled at the first
   expect(wayBack({ level: whole, stop })).toEqual([`stop ${stop - 1}`]);
   expect(wayBack({ level: whole, stop: 0 })).toEqual([]);
 });
+
+test('a bookmark restores the way back', () => {
+  const trail = new TourTrail(tour);
+  for (const level of [outer, inner]) trail.visit({ level });
+  const restore = trail.bookmark();
+  trail.visit({ level: whole, stop });
+
+  restore();
+  expect(trail.back).toEqual({ level: outer });
+  expect(trail.hasVisitedStop).toBe(false);
+});
