@@ -42,6 +42,14 @@ export class TourControls {
     fill(this.#cost, stop !== undefined && tour.some((it) => it.entry) ? undefined : cost);
   }
 
+  /** Returns a function that makes Back and Next forget every later move. */
+  bookmark(): () => void {
+    const lastVisited = this.#lastVisited;
+    return () => {
+      this.#lastVisited = lastVisited;
+    };
+  }
+
   move(by: -1 | 1): void {
     const target = by < 0 ? this.#trail.back : this.#trail.next;
     if (target) this.page.go(target, 'write');
