@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatFragment, modeOf, parseFragment } from '../../src/explorer/url-fragment.js';
+import {
+  formatFragment,
+  hasPresentFlag,
+  modeOf,
+  parseFragment,
+  withPresentFlag,
+} from '../../src/explorer/url-fragment.js';
 import { law } from '../law.js';
 
 describe('the page’s URL', () => {
@@ -40,4 +46,16 @@ describe('the page’s URL', () => {
   ])('%s is parsed field by field, ignoring invalid fields', (hash, expected) => {
     expect(parseFragment(hash)).toEqual(expected);
   });
+});
+
+test.each([
+  ['', '#present'],
+  ['#proof', '#proof&present'],
+  ['#lesson=trick', '#lesson=trick&present'],
+  ['#tab=presented', '#tab=presented&present'],
+])('the flag for a presentation is added to "%s", and removed again', (plain, presented) => {
+  for (const hash of [plain, presented]) {
+    expect([withPresentFlag(hash, false), withPresentFlag(hash, true)]).toEqual([plain, presented]);
+    expect(hasPresentFlag(hash)).toBe(hash === presented);
+  }
 });

@@ -8,6 +8,9 @@ import { purposeOf } from './purpose.js';
 import { describeSpread, firstToNotice, stillZero } from './step-sentences.js';
 import { viewsTable } from './views.js';
 
+/** The maximum number of frames in which a chain is played or presented. */
+const MAX_FRAMES = 24;
+
 /**
  * A whole chain, with two executions and a sentence for each position. Position 0 shows its two
  * ends, 1 to `steps` are the links, and `end` is the contradiction.
@@ -28,6 +31,25 @@ export class ChainWalkthrough {
       executions,
       words: `${grouped(this.steps)} links. The decision is 0 in every execution.`,
     };
+  }
+
+  /** The number of links from one frame to the next. */
+  get stride(): number {
+    return Math.ceil(this.steps / MAX_FRAMES);
+  }
+
+  clamp(position: number): number {
+    return Math.max(0, Math.min(this.end, position));
+  }
+
+  /** The actions that save a position in the reader's progress. */
+  actionsAt(position: number): readonly string[] {
+    return [String(position), ...(position === this.end ? ['done'] : [])];
+  }
+
+  /** The position that these actions have saved. */
+  positionAfter([position = '', done]: readonly string[]): number {
+    return done ? this.end : this.clamp(Number.parseInt(position, 10) || 0);
   }
 
   pair(step: number): BoardPair {

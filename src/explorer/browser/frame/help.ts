@@ -31,8 +31,9 @@ const LESSON_KEYS: readonly KeyRow[] = [
   ['Tab Enter', 'select an input or a message, change it'],
   ['← →', 'previous scene, next scene'],
   ['PageDown', 'show a move, then the next scene (also → when presenting)'],
+  ['PageUp', 'take back one PageDown (also ← when presenting)'],
   ['s u r', 'show a move, undo, restart the scene'],
-  ['p', 'presentation mode'],
+  ['p', 'presentation mode, in which moves are not saved'],
   ['b', 'hide or show the diagram'],
 ];
 

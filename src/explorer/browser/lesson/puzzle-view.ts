@@ -46,6 +46,13 @@ export class PuzzleView implements SceneView {
     this.#draw(this.#play, 'pulse');
   }
 
+  play(actions: readonly string[]): void {
+    const play = this.game.replay(actions);
+    // Going back does not animate the earlier move again.
+    const isBack = actions.length < this.#actions.length;
+    this.#go(isBack ? { ...play, film: [] } : play, actions);
+  }
+
   /** Makes the next move for the reader, or restarts the puzzle if it is solved. */
   showMe(): void {
     if (this.#play.isDone) this.stage.restart();

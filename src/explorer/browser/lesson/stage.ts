@@ -12,6 +12,8 @@ export interface SceneView {
   readonly exit?: HTMLElement;
   /** Called once the content is on the page. */
   open(): void;
+  /** Shows and saves the state to which these actions lead. */
+  play?(actions: readonly string[]): void;
   /** Performs the next step for the reader. */
   showMe?(): void;
   undo?(): void;

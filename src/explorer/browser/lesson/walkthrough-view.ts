@@ -7,8 +7,8 @@ import { PairView } from './pair-view.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 import { TrailView } from './trail-view.js';
 
-/** The maximum number of frames when playing a chain, and the milliseconds per frame. */
-const [MAX_FRAMES, FRAME_MS] = [24, 450];
+/** The milliseconds per frame when playing a chain. */
+const FRAME_MS = 450;
 
 /**
  * A chain with more links gets a compact overview (strip) instead of a row of miniatures (trail).
@@ -41,10 +41,10 @@ export class WalkthroughView implements SceneView {
   constructor(
     readonly walkthrough: ChainWalkthrough,
     readonly task: string,
-    [step = '', done]: readonly string[],
+    actions: readonly string[],
     readonly stage: LessonStage,
   ) {
-    this.#step = done ? walkthrough.end : Number.parseInt(step, 10) || 0;
+    this.#step = walkthrough.positionAfter(actions);
     this.#slider.max = String(walkthrough.end);
     this.#overview =
       walkthrough.steps > MAX_TRAIL_LENGTH
@@ -58,6 +58,10 @@ export class WalkthroughView implements SceneView {
     this.#go(this.#step);
   }
 
+  play(actions: readonly string[]): void {
+    this.#go(this.walkthrough.positionAfter(actions));
+  }
+
   showMe(): void {
     if (this.#step === this.walkthrough.end) this.#go(0);
     else this.#go(this.#step, !this.#isPlaying);
@@ -69,15 +73,15 @@ export class WalkthroughView implements SceneView {
 
   #go(to: number, keepsPlaying = false): void {
     const { walkthrough, stage } = this;
-    const step = Math.max(0, Math.min(walkthrough.end, to));
+    const step = walkthrough.clamp(to);
     const isDone = step === walkthrough.end;
     this.#step = step;
     this.#isPlaying = keepsPlaying && !isDone;
-    stage.saveProgress([String(step), ...(isDone ? ['done'] : [])]);
+    stage.saveProgress(walkthrough.actionsAt(step));
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
       stage.say('Every link has a witness, so the decision stays 0 …', false);
-      stage.later(() => this.#go(step + Math.ceil(walkthrough.steps / MAX_FRAMES), true), FRAME_MS);
+      stage.later(() => this.#go(step + walkthrough.stride, true), FRAME_MS);
     } else {
       this.#player.textContent = isDone ? 'Replay' : 'Play';
       stage.say(step === 0 ? this.task : walkthrough.words(step), isDone);

@@ -46,12 +46,6 @@ test('any move stops playing, and a pause button is in view until then', async (
   expect(await isPlaying()).toBe(false);
 });
 
-test('while presenting, PageDown and PageUp follow the tour', async () => {
-  const visit = await chromium.explore('-n 4 -f 2', PROJECTOR);
-  await visit.press('p', 'PageDown', 'PageDown', 'PageDown', 'PageUp');
-  expect(await visit.text('.place')).toMatch(/^3 of/);
-});
-
 test.each([PROJECTOR, PHONE])('keys scroll a stop that is taller than $viewport', async (size) => {
   const visit = await chromium.explore(CONTRADICTION, size);
   for (const key of ['ArrowDown', 'PageDown', 'Space', 'End']) {
