@@ -29,7 +29,7 @@ test('PageDown, PageUp and Escape work whichever control has the focus', async (
   expect(new URL(visit.page.url()).hash).toBe('#stop=silence-2');
 });
 
-test('PageUp returns to a part that is off the tour, and PageDown leaves it as before', async () => {
+test('PageUp returns to a part off the tour, and PageDown leaves it as before', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #stop=silence-2&present');
   await visit.page.locator('.lines button').first().click();
   const part = await visit.title();
@@ -49,6 +49,21 @@ test('a presented stop keeps its text, and the presentation ends with full scree
 
   await expect.poll(() => visit.count(':fullscreen')).toBe(1);
   await visit.page.evaluate(() => document.exitFullscreen());
+  await expect.poll(() => isPresented(visit)).toBe(false);
+});
+
+test('an edited chain can be presented, until the editor is shown again', async () => {
+  const visit = await chromium.explore('-n 3 -f 1');
+  await visit.click('Edit', 'link');
+  await visit.page.waitForURL(/#edit=/);
+  const editor = visit.page.url();
+
+  await visit.page.goto(`${editor}&proof&present`);
+  await visit.page.getByRole('button', { name: 'Exit the presentation' }).waitFor();
+  await visit.press('PageDown');
+  expect(await visit.text('.place')).toMatch(/^2 of/);
+
+  await visit.page.goBack();
   await expect.poll(() => isPresented(visit)).toBe(false);
 });
 

@@ -5,6 +5,7 @@ import { h } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
 import { embeddedText } from '../frame/embedded.js';
 import type { Mode } from '../frame/page-frame.js';
+import type { Presentation } from '../frame/presentation.js';
 import { ChainPage } from '../proof/chain-page.js';
 import { BoardView } from '../widgets/board-view.js';
 import type { EditPage } from './edit-page.js';
@@ -20,10 +21,14 @@ const load = once(async () => {
 });
 
 /** Without a `subject`, the page must contain its source. */
-export function editMode(subject: ChainSubject | undefined, addressBar: AddressBar): Mode {
+export function editMode(
+  subject: ChainSubject | undefined,
+  addressBar: AddressBar,
+  presentation: Presentation,
+): Mode {
   const element = h('div', { class: 'mode' });
   const page = load().then(() => {
-    const it = new SameviewEditPage(subject, addressBar, { ChainPage, BoardView });
+    const it = new SameviewEditPage(subject, addressBar, presentation, { ChainPage, BoardView });
     element.append(it.element);
     return it;
   });

@@ -19,6 +19,7 @@ import { fill, h, set } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
 import { embeddedText } from '../frame/embedded.js';
 import type { Mode } from '../frame/page-frame.js';
+import type { Presentation } from '../frame/presentation.js';
 import type { ChainPage } from '../proof/chain-page.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
@@ -60,6 +61,7 @@ export class EditPage implements Mode {
   constructor(
     subject: ChainSubject | undefined,
     readonly addressBar: AddressBar,
+    readonly presentation: Presentation,
     readonly page: { readonly ChainPage: typeof ChainPage; readonly BoardView: typeof BoardView },
   ) {
     this.#original = this.#viewed = sourceOf(subject);
@@ -100,7 +102,7 @@ export class EditPage implements Mode {
     const isExplored = before === this && this.#page?.element.isConnected;
     const [shown, page] = isExplored ? [this.#source, this.#page] : [this.#viewed, before];
     const text = packed ? unpackText(packed) : shown.text;
-    if (text === undefined) fill(this.element, missingDocument('#edit'));
+    if (text === undefined) this.#showInstead(missingDocument('#edit'));
     // In the playground's frame, the playground edits the chain, because it has more commands.
     else if (location.protocol === 'blob:' && parent !== window)
       parent.postMessage(this.#sessionOf(text), '*');
@@ -149,9 +151,15 @@ export class EditPage implements Mode {
     this.follow();
   }
 
+  /** Shows something other than the explorer, which ends a presentation. */
+  #showInstead(content: HTMLElement): void {
+    this.presentation.follow(undefined);
+    fill(this.element, content);
+  }
+
   /** Opens the current document. `before` is the page from which the reader comes. */
   #showEditor(before?: Mode): void {
-    fill(this.element, this.#form);
+    this.#showInstead(this.#form);
     this.#editing.open(this.#original.file, this.#source.text);
     this.#placeCursor(before);
     this.#show();
@@ -242,11 +250,12 @@ export class EditPage implements Mode {
     if (signal.aborted) return;
     if (result.kind === 'invalid' || result.subject.kind !== 'given') return this.#showEditor();
     const prefix = `${this.#hash()}&`;
-    const page = new this.page.ChainPage(result.subject, {
+    const addressBar: ChainPage['addressBar'] = {
       read: () => `#${place}`,
       write: (hash) => this.addressBar.write(prefix + hash.slice(1)),
       push: (hash) => this.addressBar.push(prefix + hash.slice(1)),
-    });
+    };
+    const page = new this.page.ChainPage(result.subject, addressBar, this.presentation);
     this.#page = page;
     fill(this.element, page.element);
     page.follow();

@@ -7,7 +7,6 @@ import { button, themeButton } from '../widgets/controls.js';
 import type { DownloadMenu } from '../widgets/download.js';
 import { embeddedText } from './embedded.js';
 import { type HelpPage, helpButton } from './help.js';
-import type { Presentable } from './presentation.js';
 
 /**
  * Performs the setup common to all pages, and returns the chain, run or ring embedded in this one.
@@ -24,8 +23,6 @@ export interface Mode {
   /** The chain and the link on the screen, at which the editor opens. */
   readonly subject?: ChainSubject;
   readonly link?: bigint;
-  /** Undefined if the mode cannot be presented. */
-  readonly presentable?: Presentable;
   /** Shows whatever the URL selects. `before` is the mode that was shown until now. */
   readonly follow: (before?: Mode) => void;
 }

@@ -18,23 +18,21 @@ export interface Presentable {
 export class Presentation {
   #shown: Presentable | undefined;
   #isOn = false;
+  /** Whether the page has asked the browser to leave full screen, which takes some time. */
+  #isLeavingFullScreen = false;
 
   constructor(readonly addressBar: AddressBar) {
     listenTo(document.body, { p: this.toggle });
     // The capture phase comes first, so no focused control can take these keys.
     window.addEventListener('keydown', (event) => this.#onKey(event), { capture: true });
-    document.addEventListener('fullscreenchange', () => {
-      if (!document.fullscreenElement) this.#end();
-      // The presentation may have ended while the browser was still entering full screen.
-      else if (!this.#isOn) leaveFullScreen();
-    });
+    document.addEventListener('fullscreenchange', () => this.#onFullScreenChange());
   }
 
   get isOn(): boolean {
     return this.#isOn;
   }
 
-  /** Call this before a mode follows the URL. A mode that cannot be presented passes undefined. */
+  /** Each mode calls this before it shows a URL, with undefined if it cannot be presented. */
   follow(shown: Presentable | undefined): void {
     this.#shown = shown;
     this.#turn(shown !== undefined && (this.#isOn || this.addressBar.asksToPresent));
@@ -60,10 +58,27 @@ export class Presentation {
   }
 
   #turn(isOn: boolean): void {
-    if (this.#isOn && !isOn) leaveFullScreen();
+    if (this.#isOn && !isOn) this.#leaveFullScreen();
     this.#isOn = isOn;
     set(document.body, 'data-presented', isOn);
     this.addressBar.markPresented(isOn);
+  }
+
+  /** The reader may start or end a presentation before the browser has followed the last change. */
+  #onFullScreenChange(): void {
+    if (document.fullscreenElement) {
+      if (!this.#isOn) this.#leaveFullScreen();
+      return;
+    }
+
+    if (!this.#isLeavingFullScreen) this.#end();
+    this.#isLeavingFullScreen = false;
+  }
+
+  #leaveFullScreen(): void {
+    if (!document.fullscreenElement) return;
+    this.#isLeavingFullScreen = true;
+    document.exitFullscreen().catch(ignoreRefusal);
   }
 
   #onKey(event: KeyboardEvent): void {
@@ -79,10 +94,6 @@ export class Presentation {
     if (event.key === 'PageDown') this.#shown.clicker.forward();
     else this.#shown.clicker.back();
   }
-}
-
-function leaveFullScreen(): void {
-  if (document.fullscreenElement) document.exitFullscreen().catch(ignoreRefusal);
 }
 
 function ignoreRefusal(): void {}
