@@ -44,10 +44,7 @@ export class TourControls {
 
   /** Returns a function that makes Back and Next forget every later move. */
   bookmark(): () => void {
-    const lastVisited = this.#lastVisited;
-    return () => {
-      this.#lastVisited = lastVisited;
-    };
+    return this.#trail.bookmark();
   }
 
   move(by: -1 | 1): void {
