@@ -42,6 +42,11 @@ export class DocumentHistory {
     return this.#versions.current;
   }
 
+  /** Every session that is current, or that Undo or Redo leads to. */
+  get sessions(): readonly Session[] {
+    return allIn(this.#versions);
+  }
+
   get canUndo(): boolean {
     return this.#versions.past.length > 0;
   }
@@ -68,6 +73,14 @@ export class DocumentHistory {
     this.#lastTyped = typedAt ?? Number.NEGATIVE_INFINITY;
   }
 
+  /** Replaces the current session without an undo step, for a change that is not an edit. */
+  amend(session: Session): void {
+    const lastTyped = this.#lastTyped;
+    this.#versions = { ...this.#versions, current: session };
+    if (this.isEdited) this.#save(this.#versions, this.editedAt);
+    this.#lastTyped = lastTyped;
+  }
+
   undo(): void {
     const { past, current, future } = this.#versions;
     if (past.length === 0) return;
@@ -90,12 +103,12 @@ export class DocumentHistory {
     return true;
   }
 
-  #save(versions: Versions): void {
+  #save(versions: Versions, editedAt = Date.now()): void {
     // What another window has saved in the meantime becomes undo steps, so that it is not lost.
     const own = allIn(versions);
     const other = this.#readNew();
     const unseen = other ? allIn(other).filter((it) => !own.some((x) => isSameSession(it, x))) : [];
-    this.#versions = { ...versions, past: [...versions.past, ...unseen], editedAt: Date.now() };
+    this.#versions = { ...versions, past: [...versions.past, ...unseen], editedAt };
     this.#lastTyped = Number.NEGATIVE_INFINITY;
     try {
       const text = JSON.stringify(withinLimit(this.#versions));
