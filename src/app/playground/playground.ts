@@ -5,13 +5,21 @@ import '../../explorer/browser/editor-script.js';
 import { fill, h, set } from '../../explorer/browser/dom.js';
 import { documentMenu, missingDocument } from '../../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../../explorer/browser/frame/embedded.js';
+import { onKeys } from '../../explorer/browser/keys.js';
 import { menu, textButton, themeButton } from '../../explorer/browser/widgets/controls.js';
 import { commandsOf } from '../../scenario/command-line.js';
 import { list } from '../../support/text/list.js';
 import { newLine, substitutedLine } from './files/checking-line.js';
-import { hasSeed, withoutSecrets } from './files/secrets.js';
-import { withNewFiles } from './files/written-files.js';
+import { newFiles, planOutput } from './files/written-files.js';
 import type { PlaygroundData } from './html.js';
+import { linkTo } from './link/link.js';
+import {
+  isSecret,
+  teachingCommandIn,
+  withCurrentSecrets,
+  withFreshIds,
+  withSecrets,
+} from './link/secret-files.js';
 import { OptionFields } from './options/option-fields.js';
 import { exploreCommands } from './result/drawing.js';
 import { type PythonSupport, SessionRunner } from './result/session-runner.js';
@@ -22,8 +30,8 @@ import {
   type LinkedSession,
   parseSession,
   type Session,
-  subjectOf,
   typeIn,
+  withEdited,
 } from './session.js';
 import { textsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
@@ -66,7 +74,10 @@ class Playground {
     redo: () => this.#undoOrRedo('redo'),
     askForNextLine: () => this.#askForNextLine(),
     open: (files) => void this.#open(files),
-    switched: () => this.#followFile(),
+    switched: () => {
+      this.#followFile();
+      this.#runner.refresh();
+    },
     openChain: (text) => this.#load({ line: 'check mine.chain', files: { 'mine.chain': text } }),
     discard: () => this.#discard(),
   });
@@ -75,7 +86,9 @@ class Playground {
     'aria-label': 'Command line',
     spellcheck: 'false',
     autocapitalize: 'off',
-    oninput: () => this.#onTyped({ ...this.#session, line: this.#line.value }),
+    enterkeyhint: 'go',
+    oninput: () => this.#onTyped({ ...this.#session, line: this.#line.value, holdsOutput: true }),
+    onkeydown: onKeys({ Enter: () => this.#confirmLine() }),
   });
   readonly #tabButtons = TABS.map((tab) => textButton(tab.title, () => this.#show(tab)));
   readonly #tabMenu: HTMLSelectElement = h(
@@ -84,12 +97,9 @@ class Playground {
     TABS.map(({ title }) => h('option', {}, title)),
   );
   readonly #paneButtons = PANES.map((pane) => textButton(pane, () => this.#showPane(pane)));
-  readonly #explore = textButton(
-    'Explore',
-    () =>
-      void this.#runner.explore(this.#session, exploreCommands(commandsOf(this.#session.line))!),
-    { title: 'Step through this in the explorer' },
-  );
+  readonly #explore = textButton('Explore', () => void this.#runner.explore(this.#session), {
+    title: 'Step through this in the explorer',
+  });
   readonly #examples: ReadonlyMap<string, Example>;
   readonly #documents: ReadonlyMap<Tab, Documents>;
   readonly #documentMenu = h('span');
@@ -100,8 +110,6 @@ class Playground {
   readonly #missing = missingDocument('#');
   readonly #options: OptionFields;
   readonly #runner: SessionRunner;
-  /** For each session that the user's edit has made, the one before. */
-  readonly #before = new WeakMap<Session, Session>();
   readonly element: HTMLElement;
   #tab = TABS[0]!;
   #shown: DocumentHistory | undefined;
@@ -113,12 +121,17 @@ class Playground {
     this.#runner = new SessionRunner(python, {
       mark: (remarks, goals) => this.#source.mark(remarks, goals),
       open: (session) => this.#load(session),
-      keep: (session, files) => this.#keep(session, files),
+      read: (name) => {
+        if (teachingCommandIn(this.#session.line)) this.#amend(withSecrets(this.#session, [name]));
+      },
+      shown: () => this.#handleOutput(),
+      // A worksheet that is handed out needs its assignment file.
+      downloaded: () => this.#confirmLine(),
     });
     this.#runner.explorer.onEdit = (source) => {
       const text = String(Object.values(source.files)).trim();
       const isOpen = Object.values(this.#session.files).some((it) => String(it).trim() === text);
-      if (!isOpen) this.#load(source);
+      if (!isOpen) this.#loadFromExplorer(source);
       this.#showPane('Input');
     };
     this.element = this.#build();
@@ -245,6 +258,7 @@ class Playground {
       this.#showPane('Input');
     }
     this.#tab = tab;
+    this.#amend(withCurrentSecrets(this.#session, this.#history.sessions));
     this.#showTab(tab);
     const { ids } = documents;
     fill(
@@ -257,8 +271,8 @@ class Playground {
     this.#options.follow(line);
     set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
     this.#source.show(tab, this.#startOf(tab), documents);
-    this.#runner.run(this.#session, delay);
     this.#followFile();
+    this.#runner.run(this.#session, delay);
   }
 
   /** Updates what depends on the file on the screen, which is the URL and the verdict's badge. */
@@ -272,11 +286,10 @@ class Playground {
     if (location.hash !== `#${fragment}`) history.replaceState(undefined, '', `#${fragment}`);
 
     const isUnchecked = name !== undefined && !isInLine(session, name);
-    this.#runner.status.setUnchecked(
-      isUnchecked
-        ? { name, subject: subjectOf(session), check: () => this.#check(name) }
-        : undefined,
+    this.#runner.status.offerCheck(
+      isUnchecked ? { name, check: () => this.#check(name) } : undefined,
     );
+    this.#runner.setFile(name);
   }
 
   #check(name: string): void {
@@ -291,26 +304,38 @@ class Playground {
     return newLine(session, name, earlier, this.#options.declared);
   }
 
-  /** Adds written files as an undo step of their own, or says why it cannot. */
-  #keep(session: Session, files: readonly (readonly [string, string])[]): void {
-    if (session !== this.#session) return;
-    const next = this.#history.canRedo
-      ? 'The output was not saved in this document, because that would erase the steps to redo.'
-      : withNewFiles(session, files, this.#before.get(session));
-    if (typeof next === 'string') {
-      this.#source.editing.tell(next);
+  /** Takes the command line as complete, so that its files may join the document. */
+  #confirmLine(): void {
+    if (!this.#session.holdsOutput) return;
+    this.#amend({ ...this.#session, holdsOutput: false });
+    this.#runner.carryOver(this.#session);
+    this.#handleOutput();
+  }
+
+  /** Adds the files that the command line has written, offers to, or says why it cannot. */
+  #handleOutput(): void {
+    const { written, reads = [] } = this.#runner.evaluation ?? {};
+    const files = newFiles(this.#session, written);
+    if (files.length === 0) return;
+    const plan = planOutput(this.#session, files, reads);
+    if (plan.kind === 'too-large') {
+      this.#source.editing.tell(plan.reason);
       return;
     }
 
-    this.#runner.carryOver(session, next);
-    this.#change(next);
-    // Otherwise the notice says that the browser has refused to store it.
-    if (!this.#history.isSaved) return;
-    this.#source.editing.tell(`Saved ${list(files.map(([name]) => name))} in this document.`);
+    const keep = (): void => {
+      this.#runner.carryOver(plan.next);
+      this.#change(plan.next);
+      // Otherwise the notice says that the browser has refused to store it.
+      if (!this.#history.isSaved) return;
+      this.#source.editing.tell(`Saved ${list(files.map(([name]) => name))} in this document.`);
+    };
+    // A change would erase the steps to redo.
+    if (plan.kind === 'add' && !this.#history.canRedo) keep();
+    else this.#runner.result.offer(plan.action, keep);
   }
 
   #onTyped(session: Session): void {
-    this.#before.set(session, this.#session);
     this.#history.change(session, Date.now());
     this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
   }
@@ -321,21 +346,40 @@ class Playground {
   }
 
   #change(session: Session): void {
-    this.#before.set(session, this.#session);
     this.#history.change(session);
     this.#show(this.#tab);
   }
 
+  /** Updates what the document records about its files, which needs no run and no undo step. */
+  #amend(session: Session): void {
+    if (session !== this.#session) this.#history.amend(session);
+  }
+
   /** Opens a session as a document of its own. */
   #load({ line, files, shown }: LinkedSession, tab = tabFor({ line, files })): void {
-    this.#documents.get(tab)!.open({ line, files });
+    const session: Session = { line, files, secretIds: [] };
+    this.#documents.get(tab)!.open(session);
     this.#show(tab);
     if (shown !== undefined) this.#source.select(shown);
   }
 
+  /** Opens a stored document, because the URL contains any other until its first change. */
+  #loadPrivately(session: Session, tab = tabFor(session)): void {
+    this.#load({ line: session.line, files: {} }, tab);
+    this.#change({ secretIds: [], ...session });
+  }
+
+  /** The explorer's source is as secret as the files that it was made from. */
+  #loadFromExplorer(source: Session): void {
+    const session = this.#session;
+    const hasSecrets = Object.keys(session.files).some((name) => isSecret(session, name));
+    if (hasSecrets) this.#loadPrivately(withSecrets(source, Object.keys(source.files)));
+    else this.#load(source);
+  }
+
   #discard(): void {
     const documents = this.#documents.get(this.#tab)!;
-    if (documents.id === this.#tab.id) this.#history.change(documents.start);
+    if (documents.id === this.#tab.id) this.#history.change(withFreshIds(documents.start));
     else documents.delete();
     this.#show(this.#tab);
   }
@@ -353,11 +397,7 @@ class Playground {
     for (const name of Object.keys(files)) {
       const type = typeIn(opened, name);
       if (type === undefined) continue;
-      const session = { line: this.#newLine(opened, name), files };
-      // The URL contains a document until its first change, so secret files come as a change.
-      const { session: start } = await withoutSecrets(session);
-      this.#load(start, tabForType(type));
-      this.#change(session);
+      this.#loadPrivately({ line: this.#newLine(opened, name), files }, tabForType(type));
       return this.#source.select(name);
     }
     this.#add(files);
@@ -366,7 +406,7 @@ class Playground {
   #add(files: Session['files']): void {
     const names = Object.keys(files);
     if (names[0] === undefined) return;
-    this.#change({ ...this.#session, files: { ...this.#session.files, ...files } });
+    this.#change(withEdited(this.#session, files));
     this.#source.select(names[0]);
     if (isInLine(this.#session, names[0])) return;
     this.#source.editing.tell(
@@ -376,23 +416,17 @@ class Playground {
   }
 
   async #share(): Promise<void> {
-    const { session, omitted } = await withoutSecrets(this.#session);
-    const { file } = this.#source;
-    const shown = file !== undefined && omitted.includes(file) ? undefined : file;
-    const url = new URL(`#${formatSession({ ...session, shown })}`, location.href).href;
-    const notes = [
-      omitted.length > 0
-        ? `It leaves out ${list(omitted)}, which could give away the key or students’ data.`
-        : 'It contains this document’s files and command line.',
-      ...(hasSeed(session.line) ? ['Its command line gives away the key, so keep it secret.'] : []),
-    ].join(' ');
+    const run = await this.#runner.settled();
+    const link = linkTo(this.#session, run, this.#source.file);
+    this.#showPane('Input');
+    if (link.kind === 'refused') return this.#source.editing.tell(link.reason);
 
+    const url = new URL(`#${link.fragment}`, location.href).href;
     try {
       await navigator.clipboard.writeText(url);
-      this.#showPane('Input');
-      this.#source.editing.tell(`Copied a link. ${notes}`);
+      this.#source.editing.tell(`Copied a link. ${link.contents}`);
     } catch {
-      window.prompt(`Copy this link. ${notes}`, url);
+      window.prompt(`Copy this link. ${link.contents}`, url);
     }
   }
 }

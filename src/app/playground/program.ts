@@ -27,19 +27,30 @@ export interface ProgramScripts {
 /** The explorer's assets in the playground. The editor script is not packed yet. */
 export type EmbeddedAssets = Omit<PageAssets, 'algorithmWorker'>;
 
-/** A pipeline's output, and the exit code of its last command. */
-export interface ProgramOutput {
+/** What a running pipeline reports: its progress in words, or the name of a file that it reads. */
+export type ProgramReport = { readonly progress: string } | { readonly read: string };
+
+/** The result for a whole command line, or for one of its files. */
+export interface Outcome {
   readonly exit: number;
-  readonly stdout: string;
-  readonly stderr: string;
-  /** The end of what the user's algorithm printed. */
-  readonly printed?: string;
   /** The verdict in a word or two, if the command gives one. */
   readonly verdict?: string | undefined;
   /** If the input is valid but unfinished, what it lacks. */
   readonly missing?: string | undefined;
   /** The open goals that `check` has found, and the file that has them. */
   readonly goals?: { readonly file: string; readonly next: NextStep } | undefined;
+}
+
+/** A pipeline's output, and the outcome of its last command. */
+export interface ProgramOutput extends Outcome {
+  readonly stdout: string;
+  readonly stderr: string;
+  /** The end of what the user's algorithm printed. */
+  readonly printed?: string;
+  /** If several proofs were checked, the outcome for each file. */
+  readonly fileResults?: ReadonlyMap<string, Outcome> | undefined;
+  /** Whether a command has rejected its arguments. */
+  readonly hasUsageError?: boolean;
   readonly remarks?: readonly FileRemark[];
   readonly counterexample?: CounterexampleData | undefined;
   /** The files that the commands wrote, by their paths. */
@@ -78,13 +89,11 @@ export class PlaygroundProgram {
   readonly #supervisor = new WorkerSupervisor(() => new Worker(this.#scriptUrl));
 
   /** Stops the current job, and begins one that runs its pipelines one at a time. */
-  begin(onProgress: (words: string) => void): RunPipeline {
+  begin(onReport: (report: ProgramReport) => void): RunPipeline {
     this.#supervisor.begin();
     return async (input) => {
       const request = { ...input, ...this.#scripts };
-      const end = await this.#supervisor.ask<string, ProgramOutput>(request, {
-        onReport: onProgress,
-      });
+      const end = await this.#supervisor.ask<ProgramReport, ProgramOutput>(request, { onReport });
       if (end.kind === 'answer') return end.answer;
       return { exit: EXIT.bug, stdout: '', stderr: 'message' in end ? end.message : '' };
     };

@@ -1,9 +1,19 @@
 import { packText, unpackText } from '../../explorer/editor/packed-text.js';
-import { type Session, sessionIn } from '../../explorer/editor/store/session.js';
+import { type Session as PlainSession, sessionIn } from '../../explorer/editor/store/session.js';
 import { commandsOf, lineOf } from '../../scenario/command-line.js';
 import { type FileType, typeOf } from './files/file-type.js';
 
-export type { Session };
+/** A command line with its files, and what a document records about them. A link has no records. */
+export interface Session extends PlainSession {
+  /** The IDs of the files that no link may hold. Absent if release 3.0.0 or older stored this. */
+  readonly secretIds?: readonly string[];
+  /** A file's ID is its name, unless it is listed here. It keeps its ID when it is renamed. */
+  readonly ids?: Readonly<Record<string, string>>;
+  /** The files that a command has written, and that the user has not edited since. */
+  readonly generated?: readonly string[];
+  /** Set while the command's output is only added on request, as for a half-typed line. */
+  readonly holdsOutput?: boolean;
+}
 
 /** A named session to start from. */
 export interface Example extends Session {
@@ -67,14 +77,35 @@ export function subjectOf(session: Session): string {
   return words.slice(0, firstOption > 0 ? firstOption : undefined).join(' ') || 'command line';
 }
 
+/** Identifies a file in all versions of its document. */
+export function idOf({ ids = {} }: Session, name: string): string {
+  return (Object.hasOwn(ids, name) && ids[name]) || name;
+}
+
+/** Adds or replaces files with the user's own texts. */
+export function withEdited(session: Session, files: Session['files']): Session {
+  const generated = session.generated?.filter((name) => !Object.hasOwn(files, name)) ?? [];
+  return { ...session, files: { ...session.files, ...files }, generated };
+}
+
+/** Removes a file. If the command line writes it, it comes back only on request. */
+export function withoutFile(session: Session, removed: string): Session {
+  const files = Object.entries(session.files).filter(([name]) => name !== removed);
+  return { ...session, files: Object.fromEntries(files), holdsOutput: true };
+}
+
 /** Renames a file, in the command line too. */
 export function withRenamed(session: Session, from: string, to: string): Session {
   const renamed = (word: string): string =>
     pathIn(word) === from ? word.replace(from, () => to) : word;
   const files = Object.entries(session.files).map(([name, it]) => [name === from ? to : name, it]);
+  const others = session.generated?.filter((name) => name !== from && name !== to) ?? [];
   return {
+    ...session,
     line: lineOf(commandsOf(session.line).map((words) => words.map(renamed))),
     files: Object.fromEntries(files),
+    ids: { ...session.ids, [to]: idOf(session, from) },
+    generated: session.generated?.includes(from) ? [...others, to] : others,
   };
 }
 

@@ -1,10 +1,8 @@
 import type { Progress } from '../../commands/framework/host/context.js';
 import { EXIT } from '../../commands/framework/host/host.js';
-import { MemoryFiles } from '../../commands/framework/host/memory-files.js';
 import type { FileRemark } from '../../explorer/browser/editing/source-editor.js';
 import { packText } from '../../explorer/editor/packed-text.js';
 import { hashesOf } from '../../explorer/html.js';
-import type { CheckReport } from '../../report/chain/check-report.js';
 import { errorSentences } from '../../report/chain/error-sentences.js';
 import { progressText } from '../../report/progress.js';
 import type { TaskDescription } from '../../support/work.js';
@@ -14,7 +12,15 @@ import { postToSupervisor } from '../../topics/algorithms/isolation/browser/supe
 import { workerContext } from '../../topics/algorithms/isolation/browser/worker-context.js';
 import { serveQuestion } from '../../topics/algorithms/page/serve-question.js';
 import { type Captured, capture, type HostWithoutStreams } from '../program/capture.js';
-import type { CounterexampleData, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
+import { ObservedFiles } from './link/observed-files.js';
+import type {
+  CounterexampleData,
+  ProgramInput,
+  ProgramOutput,
+  ProgramReport,
+  ProgramScripts,
+} from './program.js';
+import { fileResultsOf, goalsIn } from './result/file-results.js';
 import { missingIn, verdictOf } from './result/verdict.js';
 
 /*
@@ -29,8 +35,7 @@ self.onmessage = async ({ data }: MessageEvent) => {
   else say({ kind: 'answer', answer: await serveProgram(data) });
 };
 
-/** A report describes the progress. */
-const say = postToSupervisor<string, ProgramOutput>();
+const say = postToSupervisor<ProgramReport, ProgramOutput>();
 
 const nothing = async (): Promise<void> => undefined;
 
@@ -39,7 +44,9 @@ const MAX_PRINTED = 50_000;
 
 /** Runs a pipeline on in-memory files. The page stops it by terminating the worker. */
 async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
-  const files = new MemoryFiles(input.files, input.folder, true);
+  const files = new ObservedFiles(input.files, input.folder, (read) =>
+    say({ kind: 'report', report: { read } }),
+  );
   Object.assign(workerContext, {
     files: files.contents,
     script: input.script,
@@ -65,6 +72,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
   try {
     const result = await capture(input.commands, () => host);
     const { exit, stdout, stderr } = result;
+    const command = input.commands.at(-1)?.[0];
     return {
       exit,
       stdout,
@@ -72,10 +80,13 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       printed,
       verdict: verdictOf(result),
       missing: missingIn(result),
-      goals: input.commands.at(-1)?.[0] === 'check' ? goalsOf(result) : undefined,
+      goals: command === 'check' ? goalsIn(result.data) : undefined,
+      fileResults: fileResultsOf(command, result),
+      hasUsageError: result.findings.some(
+        (finding) => 'diagnostic' in finding && finding.diagnostic.code === 'usage',
+      ),
       remarks: remarksOf(result),
-      counterexample:
-        input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
+      counterexample: command === 'refute' ? counterexampleOf(result) : undefined,
       written: files.written,
     };
   } catch (error) {
@@ -93,7 +104,8 @@ function progressOf(task: TaskDescription): Progress {
     async at(done) {
       if (Date.now() - last < INTERVAL) return;
       last = Date.now();
-      say({ kind: 'report', report: progressText(task, done, (last - start) / 1000) });
+      const progress = progressText(task, done, (last - start) / 1000);
+      say({ kind: 'report', report: { progress } });
     },
     end: nothing,
   };
@@ -103,11 +115,6 @@ function counterexampleOf({ data }: Captured): CounterexampleData | undefined {
   if (data?.['verdict'] !== 'refuted') return undefined;
   const { again, notes, trace } = data as unknown as CounterexampleData;
   return { again, notes, trace };
-}
-
-function goalsOf({ data }: Captured): ProgramOutput['goals'] {
-  const { file, next } = (data ?? {}) as Partial<CheckReport>;
-  return file !== undefined && next ? { file: file.replace(/^\.\//, ''), next } : undefined;
 }
 
 function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {

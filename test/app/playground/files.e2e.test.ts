@@ -42,9 +42,10 @@ async function openFiles(files: Record<string, string>): Promise<void> {
   await expect.poll(shownFile).toBe(Object.keys(files)[0]);
 }
 
-/** Types a command line, and returns what it prints. */
+/** Enters a command line, and returns what it prints. */
 async function run(line: string): Promise<string> {
   await commandLine().fill(line);
+  await commandLine().press('Enter');
   await verdict();
   return visit.text('.result');
 }
@@ -53,6 +54,12 @@ async function copiedFragment(): Promise<string> {
   await visit.click('Copy URL');
   await visit.sees('Copied a link');
   return new URL(await visit.page.evaluate(() => navigator.clipboard.readText())).hash.slice(1);
+}
+
+async function reload(): Promise<void> {
+  await visit.page.reload();
+  // Only the first request for the page is expected at the end.
+  visit.requests.splice(visit.requests.lastIndexOf(PAGE), 1);
 }
 
 function follow(fragment: string): Promise<void> {
@@ -118,21 +125,43 @@ test.each(TABS)('in the $title tab, an unknown file is shown, and has no verdict
   await expectUnchecked(`${tab.id}.dat`, /^\S.*: \w/);
 });
 
-test('a link opens on the file that was shown, or else on the one that is checked', async () => {
+test('the badge, a link and a reload follow the file on the screen', async () => {
   const right = readFileSync(SAMPLES.chain, 'utf8');
   const files = { 'right.chain': right, 'wrong.chain': right.replace(/^~p1/m, '~p2') };
-  await openFiles(files);
+  const line = 'check right.chain wrong.chain';
+  await openFiles({ ...files, 'unread.chain': right });
+  await run(line);
+  expect([await verdict(), await visit.text('.failures')]).toEqual([
+    'Accepted',
+    'wrong.chain: rejected',
+  ]);
+
   await fileMenu().selectOption('wrong.chain');
+  await reload();
+  expect([await shownFile(), await verdict()]).toEqual(['wrong.chain', 'Rejected']);
+
   const fragment = await copiedFragment();
-
-  await follow(packText(JSON.stringify({ line: 'check right.chain', files })));
-  expect([await shownFile(), await verdict()]).toEqual(['right.chain', 'Accepted']);
-  expect(await visit.count('.verdict.good')).toBe(1);
-
+  expect(parseSession(fragment)).toEqual({ line, files, shown: 'wrong.chain' });
   await follow(fragment);
-  expect([await shownFile(), await verdict()]).toEqual(['wrong.chain', 'right.chain: accepted']);
-  await visit.click('Check wrong.chain');
-  expect(await verdict()).toBe('Rejected');
+  expect(await shownFile()).toBe('wrong.chain');
+});
+
+test('a typed line writes its file on Enter, and asks before it replaces an edit', async () => {
+  await follow(packText(JSON.stringify({ line: 'view 01', files: {} })));
+  await commandLine().fill('generate -n 3 -f 1 -o h');
+  await visit.sees('Save h in this document');
+  await run('generate -n 3 -f 1 -o hw.chain');
+  expect(await fileMenu().locator('option').allTextContents()).toEqual(['hw.chain']);
+
+  await visit.page.locator('.cm-content').fill('mine');
+  await run('generate -n 4 -f 1 -o hw.chain');
+  expect(await editorText(visit)).toBe('mine');
+  await visit.click('Replace your version of hw.chain');
+  expect(await editorText(visit)).toContain('n=4');
+
+  await visit.click('Remove');
+  await visit.sees('Save hw.chain in this document');
+  expect(await fileMenu().locator('option').count()).toBe(0);
 });
 
 test('later commands find a worksheet’s assignment, but no URL contains it', async () => {
@@ -149,9 +178,17 @@ test('later commands find a worksheet’s assignment, but no URL contains it', a
   const graded = await run('grade ws.assignment.json answers -o grades.csv');
   expect(graded.match(/Download \S+?csv|1 correct/g)).toEqual(['Download grades.csv', '1 correct']);
 
-  await run(first);
-  expect(parseSession(await copiedFragment())).toEqual({ line: first, files: {} });
-  await visit.sees('It leaves out ws.assignment.json, answers/ada.txt, grades.csv and');
+  await visit.click('Copy URL');
+  await visit.sees('No link was copied. A link to the grade command');
+  await run('check answers/ada.txt');
+  await reload();
+  await visit.click('Copy URL');
+  await visit.sees('No link was copied. The command reads answers/ada.txt');
+  await run('view 01 -f 1');
+  expect(parseSession(await copiedFragment())).toEqual({ line: 'view 01 -f 1', files: {} });
+  await commandLine().fill('workshet --salt secret');
+  await visit.click('Copy URL');
+  await visit.sees('No link was copied. Fix the error');
 
   await openFiles({ 'secret.json': assignment });
   expect(parseSession(new URL(visit.page.url()).hash.slice(1))).toBeUndefined();

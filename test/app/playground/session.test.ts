@@ -6,6 +6,8 @@ import { commandLineFault, commandsOf } from '../../../src/scenario/command-line
 test('renaming a file updates only the command-line arguments that refer to it', () => {
   const session = { line: "run ./a.py#Mine '011 p0@1' --rules aa.py", files: { 'a.py': 'x' } };
   expect(withRenamed(session, 'a.py', 'king.py')).toEqual({
+    ids: { 'king.py': 'a.py' },
+    generated: [],
     line: "run ./king.py#Mine '011 p0@1' --rules aa.py",
     files: { 'king.py': 'x' },
   });

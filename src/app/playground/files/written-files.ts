@@ -1,4 +1,6 @@
 import { readableText } from '../../../support/input/bytes.js';
+import { list } from '../../../support/text/list.js';
+import { isSecret, teachingCommandIn, withSecrets } from '../link/secret-files.js';
 import type { Session } from '../session.js';
 import { editorText, MAX_MEGABYTES } from '../source/opened-files.js';
 
@@ -20,25 +22,52 @@ export function newFiles(session: Session, written: WrittenFiles = new Map()): [
     .filter(([name, text]) => session.files[name] !== text);
 }
 
+/** What can be done with the files that a command line has written. */
+export type OutputPlan =
+  | { readonly kind: 'too-large'; readonly reason: string }
+  | {
+      /** With `offer`, the user has to agree first. */
+      readonly kind: 'add' | 'offer';
+      /** Says what adding the files does, as a button's label. */
+      readonly action: string;
+      readonly next: Session;
+    };
+
 /**
- * Adds the files that the session's command line has written, or says why it cannot. They belong
- * together, like a table and its record, so all are added or none.
- * @param before the session that the user has just changed into this one. Without such a change,
- * or if it was an edit of a written file, replacing a file would undo the user's work.
+ * Decides how written files join a session. They belong together, like a table and its record, so
+ * all are added or none. `reads` are the files that the command line has read.
  */
-export function withNewFiles(
+export function planOutput(
   session: Session,
   files: readonly (readonly [name: string, text: string])[],
-  before: Session | undefined,
-): Session | string {
-  const advice = 'You can download the output from the result.';
-  for (const [name, text] of files) {
-    if (text.length > MAX_MEGABYTES * 1e6) {
-      return `Cannot add ${name} here, because it is larger than ${MAX_MEGABYTES} MB. ${advice}`;
-    }
-    if (Object.hasOwn(session.files, name) && before?.files[name] !== session.files[name]) {
-      return `Kept your version of ${name}, although the command wrote another one. ${advice}`;
-    }
+  reads: readonly string[],
+): OutputPlan {
+  const [tooLarge] = files.find(([, text]) => text.length > MAX_MEGABYTES * 1e6) ?? [];
+  if (tooLarge !== undefined) {
+    const reason =
+      `Cannot add ${tooLarge} here, because it is larger than ${MAX_MEGABYTES} MB. ` +
+      'You can download the output from the result.';
+    return { kind: 'too-large', reason };
   }
-  return { line: session.line, files: { ...session.files, ...Object.fromEntries(files) } };
+
+  const names = files.map(([name]) => name);
+  const { generated = [] } = session;
+  const added: Session = {
+    ...session,
+    files: { ...session.files, ...Object.fromEntries(files) },
+    generated: [...new Set([...generated, ...names])],
+    holdsOutput: false,
+  };
+  const isFromSecrets =
+    teachingCommandIn(session.line) !== undefined || reads.some((name) => isSecret(session, name));
+  const next = isFromSecrets ? withSecrets(added, names) : added;
+
+  const edited = names.filter(
+    (name) => Object.hasOwn(session.files, name) && !generated.includes(name),
+  );
+  if (edited.length > 0) {
+    return { kind: 'offer', action: `Replace your version of ${list(edited)}`, next };
+  }
+  const action = `Save ${list(names)} in this document`;
+  return { kind: session.holdsOutput ? 'offer' : 'add', action, next };
 }

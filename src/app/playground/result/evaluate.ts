@@ -8,7 +8,9 @@ type Commands = readonly (readonly string[])[];
 
 /** Everything that the page shows for a command line. */
 export interface Evaluation extends ProgramOutput {
-  /** An SVG diagram. */
+  /** The document's files that the command line has read. */
+  readonly reads?: readonly string[];
+  /** An SVG diagram. If several files were checked, `figureOf` draws one of them instead. */
   readonly figure?: string | undefined;
   /** The algorithm that `solve` has found, with a command line that tests it. */
   readonly algorithm?: Session | undefined;
@@ -29,6 +31,7 @@ export async function* evaluate(
     return;
   }
   yield output;
+  if (output.fileResults) return;
   const again = output.counterexample?.again;
   const drawing = drawCommands(commands, again, width);
   if (drawing === undefined) return;
@@ -41,6 +44,17 @@ export async function* evaluate(
   const figure = [stdout, ...Object.values(written)].find((it) => it.startsWith('<svg'));
   const algorithm = solvedAlgorithm(commands, written);
   yield { ...output, printed: alone.printed ?? '', figure, algorithm };
+}
+
+/** Draws the file that the commands check, at most `width` pixels wide. */
+export async function figureOf(
+  commands: Commands,
+  run: (commands: Commands) => Promise<ProgramOutput>,
+  width: number,
+): Promise<string | undefined> {
+  const drawing = drawCommands(commands, undefined, width);
+  const output = drawing && (await run(drawing));
+  return output?.stdout.startsWith('<svg') ? output.stdout : undefined;
 }
 
 /** Makes `refute` record the messages and states of its counterexample. */

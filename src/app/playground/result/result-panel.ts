@@ -18,10 +18,14 @@ const MAX_LEADING_LINES = 10;
 /** Shows a command's report and its diagram. */
 export class ResultPanel {
   readonly element = h('section', { class: 'result', 'aria-label': 'Result' });
+  readonly #offer = h('p', { class: 'row' });
   #shown: Evaluation | undefined;
 
   /** `open` is called with an algorithm that the reader wants to edit. */
-  constructor(readonly open: (session: Session) => void) {}
+  constructor(
+    readonly open: (session: Session) => void,
+    readonly onDownload: () => void,
+  ) {}
 
   /** The maximum width of a diagram, in pixels. On a phone, the panel itself may be hidden. */
   get width(): number {
@@ -31,6 +35,12 @@ export class ResultPanel {
   /** Dims the result, which stays in place until there is a new one. */
   markOutdated(): void {
     set(this.element, 'aria-busy', 'true');
+    fill(this.#offer);
+  }
+
+  /** Shows a button above the current result. */
+  offer(label: string, accept: () => void): void {
+    fill(this.#offer, textButton(label, accept, { class: 'keep' }));
   }
 
   /** Folds the last result away, because no new one will replace it. */
@@ -43,11 +53,12 @@ export class ResultPanel {
   show(evaluation: Evaluation | undefined): void {
     const { missing, algorithm } = evaluation ?? {};
     this.#shown = evaluation;
+    fill(this.#offer);
     set(this.element, 'aria-busy', undefined);
     fill(
       this.element,
       missing && h('p', { class: 'note missing' }, missing),
-      evaluation && [downloadsOf(evaluation), partsOf(evaluation)],
+      evaluation && [this.#offer, downloadsOf(evaluation, this.onDownload), partsOf(evaluation)],
       algorithm && this.#sourceOf(algorithm),
     );
   }
@@ -63,12 +74,15 @@ export class ResultPanel {
 }
 
 /** A button for each file that the command line has written, apart from hidden ones. */
-function downloadsOf({ written = new Map() }: Evaluation): Child {
+function downloadsOf({ written = new Map() }: Evaluation, onDownload: () => void): Child {
   const buttons = [...written]
     .filter(([path]) => !/(?:^|\/)\.[^./]/.test(path))
     .map(([path, bytes]) => {
       const name = path.replace(/.*\//s, '');
-      return textButton(`Download ${name}`, () => save(name, new Blob([bytes.slice()])));
+      return textButton(`Download ${name}`, () => {
+        save(name, new Blob([bytes.slice()]));
+        onDownload();
+      });
     });
   return buttons.length === 0 ? undefined : h('p', { class: 'row' }, buttons);
 }

@@ -7,11 +7,13 @@ import { commandLineFault, commandsOf } from '../../../scenario/command-line.js'
 import type { PythonAssets } from '../../../topics/algorithms/isolation/browser/python-assets.js';
 import { isPython } from '../../../topics/algorithms/isolation/load/modules.js';
 import type { RunnerOffer } from '../../../topics/algorithms/page/runner.js';
-import { newFiles } from '../files/written-files.js';
-import { PlaygroundProgram, type ProgramInput } from '../program.js';
+import type { RunState } from '../link/link.js';
+import { PlaygroundProgram, type ProgramInput, type ProgramReport } from '../program.js';
 import type { Session } from '../session.js';
-import { type Evaluation, evaluate } from './evaluate.js';
+import { exploreCommands } from './drawing.js';
+import { type Evaluation, evaluate, figureOf } from './evaluate.js';
 import { ExplorerDialog } from './explorer-dialog.js';
+import { commandsFor, focusOn } from './focus.js';
 import { ResultPanel } from './result-panel.js';
 import { StatusLine } from './status-line.js';
 
@@ -27,16 +29,21 @@ export interface ResultActions {
   mark(remarks: readonly FileRemark[], goals?: Evaluation['goals']): void;
   /** Opens an algorithm that the reader wants to edit. */
   readonly open: (session: Session) => void;
-  /** Adds the files that a session's command line has written to its document. */
-  keep(session: Session, files: readonly (readonly [name: string, text: string])[]): void;
+  /** Reports that the command line is reading one of the document's files. */
+  read(name: string): void;
+  /** Reports that a result is on the screen. It may have files to add to the document. */
+  shown(evaluation: Evaluation): void;
+  /** Reports that the user has downloaded a file that the command line has written. */
+  readonly downloaded: () => void;
 }
 
 type Commands = ProgramInput['commands'];
 
 const PYTHON_MEGABYTES = 16;
 
-/** How long typing must pause, in milliseconds, before the name of an output counts as complete. */
-const WRITING_PAUSE = 1000;
+/** How long `settled` waits for a result, in milliseconds. Browsers soon refuse the clipboard. */
+const MAX_WAIT = 2000;
+const POLL_INTERVAL = 50;
 
 /** The virtual directory that contains the files. */
 const FOLDER = '/playground/here';
@@ -66,35 +73,68 @@ export class SessionRunner {
   #job = 0;
   /** The result of the current job, while its diagram is still being drawn. */
   #undrawn: Evaluation | undefined;
+  /** The session that was run last, and its result once that is on the screen. */
+  #session: Session = { line: '', files: {} };
+  #evaluation: Evaluation | undefined;
+  #state: RunState = { phase: 'pending', reads: [] };
+  /** The file on the screen. */
+  #file: string | undefined;
 
   constructor(
     readonly python: PythonSupport | undefined,
     readonly actions: ResultActions,
   ) {
-    this.result = new ResultPanel(actions.open);
+    this.result = new ResultPanel(actions.open, actions.downloaded);
   }
 
-  /** Gives `next` the result of `session`, because they differ only in the files that it wrote. */
-  carryOver(session: Session, next: Session): void {
-    this.#results.set(next, this.#results.get(session)!);
+  /** The current result. Undefined while there is none on the screen. */
+  get evaluation(): Evaluation | undefined {
+    return this.#evaluation;
+  }
+
+  /** Gives `next` the current result, because it only adds the files that were written. */
+  carryOver(next: Session): void {
+    if (this.#evaluation) this.#results.set(next, this.#evaluation);
   }
 
   /** Shows a session's result. If that needs a run, the run starts after `delay` milliseconds. */
   run(session: Session, delay = 0): void {
     this.#stop(session);
+    this.#session = session;
+    this.#state = { phase: 'pending', reads: [] };
     const known = this.#results.get(session);
     if (known) {
-      this.#show(known);
+      this.#finish(known);
       return;
     }
     this.result.markOutdated();
     this.#showWorking('Working …', session);
-    const writeAt = Date.now() + (delay > 0 ? WRITING_PAUSE : 0);
-    this.#timer = window.setTimeout(() => void this.#evaluate(session, writeAt), delay);
+    this.#timer = window.setTimeout(() => void this.#evaluate(session), delay);
   }
 
-  /** Opens the page that the commands write. */
-  async explore(session: Session, commands: Commands): Promise<void> {
+  /** Names the file on the screen, which the next result is shown for. */
+  setFile(file: string | undefined): void {
+    this.#file = file;
+  }
+
+  /** Shows the current result again, after `setFile`. */
+  refresh(): void {
+    if (this.#evaluation) this.#show(this.#evaluation);
+    else if (this.#undrawn) this.#showDrawing(this.#undrawn);
+  }
+
+  /** Waits briefly for the command line to finish, and returns how far it has come. */
+  async settled(): Promise<RunState> {
+    const deadline = Date.now() + MAX_WAIT;
+    while (['pending', 'running'].includes(this.#state.phase) && Date.now() < deadline) {
+      await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL));
+    }
+    return this.#state;
+  }
+
+  /** Opens the page that the commands write. By default, it shows the session's subject. */
+  async explore(session: Session, commands = this.#exploreCommands(session)): Promise<void> {
+    if (commands === undefined) return;
     this.#stop(session);
     this.#showWorking('Opening …', session);
     const run = await this.#begin(session, commands);
@@ -106,36 +146,57 @@ export class SessionRunner {
     this.run(session);
   }
 
-  /** A result with new files is held back until `writeAt`, so that typing leaves none behind. */
-  async #evaluate(session: Session, writeAt: number): Promise<void> {
+  #exploreCommands({ line }: Session): Commands | undefined {
+    return exploreCommands(commandsFor(this.#file, commandsOf(line), this.#evaluation));
+  }
+
+  async #evaluate(session: Session): Promise<void> {
     const fault = commandLineFault(session.line);
-    if (fault !== undefined) return this.#show(errorOf(fault));
+    if (fault !== undefined) return this.#finish({ ...errorOf(fault), hasUsageError: true });
     const commands = commandsOf(session.line);
-    const run = await this.#begin(session, commands);
+    const run = await this.#begin(session, commands, (report) => this.#observe(report));
     if (run === undefined) return;
+
     for await (const result of evaluate(commands, run, this.result.width)) {
-      this.#undrawn = result;
+      this.#undrawn = { ...result, reads: this.#state.reads };
+      this.#state = stateAfter(this.#undrawn);
       // In Python, drawing takes another run, for which the verdict should not wait.
-      if (usesPython(commands)) this.status.showDrawing(result);
+      if (usesPython(commands)) this.#showDrawing(result);
     }
 
     const evaluation = this.#undrawn!;
-    const files = newFiles(session, evaluation.written);
-    const finish = (): void => {
-      this.#results.set(session, evaluation);
-      this.#show(evaluation);
-      this.#stop(session);
-      if (files.length > 0) this.actions.keep(session, files);
-    };
-    if (files.length === 0) return finish();
-    this.#undrawn = undefined;
-    this.#timer = window.setTimeout(finish, writeAt - Date.now());
+    this.#results.set(session, evaluation);
+    this.#stop(session);
+    this.#finish(evaluation);
+  }
+
+  /** Follows the command line itself. The commands that draw its result do not count. */
+  #observe(report: ProgramReport): void {
+    if (this.#undrawn) return;
+    const read = 'read' in report ? [report.read] : [];
+    this.#state = { phase: 'running', reads: [...this.#state.reads, ...read] };
+    for (const name of read) this.actions.read(name);
+  }
+
+  /** Adds the diagram of the file on the screen to a result that is about several files. */
+  async #drawFile(evaluation: Evaluation): Promise<void> {
+    const session = this.#session;
+    const commands = commandsFor(this.#file, commandsOf(session.line), evaluation);
+    this.#stop(session);
+    if (!evaluation.fileResults?.has(this.#file ?? '')) return;
+
+    const run = this.#program.begin(() => undefined);
+    const runHere = (its: Commands): Promise<Evaluation> => run(this.#input(session, its));
+    const figure = await figureOf(commands, runHere, this.result.width);
+    this.#stop(session);
+    this.#showResult({ ...evaluation, figure });
   }
 
   /** Downloads Python when a job first needs it. Undefined if that fails or the job is stopped. */
   async #begin(
     session: Session,
     commands: Commands,
+    onReport?: (report: ProgramReport) => void,
   ): Promise<((commands: Commands) => Promise<Evaluation>) | undefined> {
     const job = this.#job;
     if (this.python && !this.#pythonAssets && usesPython(commands)) {
@@ -157,11 +218,15 @@ export class SessionRunner {
       const hasStarted = this.#pythonAssets.snapshots.size > 0;
       this.status.showProgress(hasStarted ? 'running Python' : 'starting and running Python');
     }
-    const run = this.#program.begin((words) => this.status.showProgress(words));
+    const run = this.#program.begin((report) => {
+      if ('progress' in report) this.status.showProgress(report.progress);
+      onReport?.(report);
+    });
     return (its) => run(this.#input(session, its));
   }
 
   #showWorking(words: string, session: Session): void {
+    this.#evaluation = undefined;
     this.status.showWorking(words, () => {
       const result = this.#undrawn;
       this.#stop(session);
@@ -173,12 +238,30 @@ export class SessionRunner {
     set(this.saveFigure, 'hidden', true);
   }
 
+  #showDrawing(evaluation: Evaluation): void {
+    this.status.showDrawing(focusOn(this.#file, this.#session, evaluation));
+  }
+
+  #finish(evaluation: Evaluation): void {
+    this.#state = stateAfter(evaluation);
+    this.#show(evaluation);
+  }
+
   #show(evaluation: Evaluation): void {
-    this.status.showVerdict(evaluation);
-    this.result.show(evaluation);
+    const focus = focusOn(this.#file, this.#session, evaluation);
+    this.#evaluation = evaluation;
+    this.status.showVerdict(focus);
+    this.actions.mark(evaluation.remarks ?? [], focus.goals);
+    if (evaluation.fileResults) void this.#drawFile(evaluation);
+    this.#showResult(evaluation);
+  }
+
+  #showResult(evaluation: Evaluation): void {
+    const { missing } = focusOn(this.#file, this.#session, evaluation);
+    this.result.show({ ...evaluation, missing });
     this.#figure = evaluation.figure;
     set(this.saveFigure, 'hidden', this.#figure === undefined);
-    this.actions.mark(evaluation.remarks ?? [], evaluation.goals);
+    this.actions.shown(evaluation);
   }
 
   /** Stops the job, and prepares for another run of a session like this one. */
@@ -197,6 +280,10 @@ export class SessionRunner {
     const python = usesPython(commands) ? this.#pythonAssets : undefined;
     return { commands, files, folder: FOLDER, python };
   }
+}
+
+function stateAfter({ hasUsageError, reads = [] }: Evaluation): RunState {
+  return { phase: hasUsageError ? 'invalid' : 'finished', reads };
 }
 
 function usesPython(commands: Commands): boolean {

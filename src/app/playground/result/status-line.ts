@@ -2,7 +2,8 @@ import { EXIT } from '../../../commands/framework/host/host.js';
 import { fill, h, set } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
 import { capitalize } from '../../../support/text/capitalize.js';
-import type { ProgramOutput } from '../program.js';
+import type { Outcome } from '../program.js';
+import type { Focus } from './focus.js';
 
 const COLOURS: Readonly<Record<number, string>> = {
   [EXIT.holds]: 'good',
@@ -11,20 +12,13 @@ const COLOURS: Readonly<Record<number, string>> = {
   [EXIT.incomplete]: 'open',
 };
 
-/** A file on the screen that the command line does not name. */
-export interface UncheckedFile {
-  readonly name: string;
-  /** What the command line is about instead. */
-  readonly subject: string;
-  check(): void;
-}
-
 /** The verdict as a badge or, during a run, its progress and a button that stops it. */
 export class StatusLine {
   readonly #badge = h('p', { class: 'verdict', role: 'status' });
   readonly #progress = h('p', { class: 'progress' });
+  readonly #failures = h('p', { class: 'failures' });
   readonly #button = textButton('', () => this.#act?.());
-  readonly #offer = textButton('', () => this.#unchecked?.check(), {
+  readonly #offer = textButton('', () => this.#check?.(), {
     class: 'offer',
     hidden: true,
   });
@@ -32,22 +26,20 @@ export class StatusLine {
     'div',
     { class: 'status row' },
     h('div', { class: 'outcome' }, this.#badge, this.#button, this.#offer),
+    this.#failures,
     this.#progress,
   );
   #act: (() => void) | undefined;
-  #verdict: Badge | undefined;
-  #unchecked: UncheckedFile | undefined;
+  #check: (() => void) | undefined;
 
-  /** While there is such a file, a verdict names its subject and has no colour. */
-  setUnchecked(file: UncheckedFile | undefined): void {
-    this.#unchecked = file;
+  /** Offers to check the file on the screen, if the command line does not. */
+  offerCheck(file: { readonly name: string; readonly check: () => void } | undefined): void {
+    this.#check = file?.check;
     fill(this.#offer, file && `Check ${file.name}`);
     set(this.#offer, 'hidden', file === undefined);
-    if (this.#verdict) this.#showBadge(this.#worded(this.#verdict));
   }
 
   showWorking(words: string, stop: () => void): void {
-    this.#verdict = undefined;
     this.#show({ words, kind: 'working' }, ['Stop', stop]);
   }
 
@@ -56,34 +48,25 @@ export class StatusLine {
   }
 
   showStopped(runAgain: () => void): void {
-    this.#verdict = undefined;
     this.#show({ words: 'Stopped', kind: '' }, ['Run again', runAgain]);
   }
 
-  showVerdict(output: ProgramOutput): void {
-    this.#verdict = badgeOf(output);
-    this.#show(this.#worded(this.#verdict));
+  showVerdict(focus: Focus): void {
+    this.#show(badgeOf(focus));
+    const failures = focus.failures.map(([name, outcome]) => `${name}: ${wordsOf(outcome)}`);
+    fill(this.#failures, failures.join(', ') || undefined);
   }
 
   /** Shows the verdict of a job that can still be stopped. */
-  showDrawing(output: ProgramOutput): void {
-    this.#verdict = badgeOf(output);
-    this.#show(this.#worded(this.#verdict), ['Stop', this.#act!]);
+  showDrawing(focus: Focus): void {
+    this.#show(badgeOf(focus), ['Stop', this.#act!]);
     this.showProgress('drawing');
   }
 
-  #worded({ words, kind }: Badge): Badge {
-    if (this.#unchecked === undefined) return { words: capitalize(words), kind };
-    return { words: `${this.#unchecked.subject}: ${words}`, kind: 'other' };
-  }
-
-  #showBadge({ words, kind }: Badge): void {
+  #show({ words, kind }: Badge, action?: readonly [string, () => void]): void {
     this.#badge.className = `verdict ${kind}`;
     if (this.#badge.textContent !== words) fill(this.#badge, words);
-  }
-
-  #show(badge: Badge, action?: readonly [string, () => void]): void {
-    this.#showBadge(badge);
+    fill(this.#failures);
     fill(this.#progress);
     fill(this.#button, action?.[0]);
     set(this.#button, 'hidden', action === undefined);
@@ -97,8 +80,15 @@ interface Badge {
   readonly kind: string;
 }
 
-function badgeOf({ exit, verdict = 'done', missing }: ProgramOutput): Badge {
-  const words = exit === EXIT.bug ? 'this is a bug in sameview' : verdict;
+/** A verdict on anything but the file on the screen names its subject, and has no colour. */
+function badgeOf(focus: Focus): Badge {
+  const { exit, verdict, missing, subject } = focus;
+  if (subject !== undefined) return { words: `${subject}: ${wordsOf(focus)}`, kind: 'other' };
+
   const isOpen = missing !== undefined || verdict === 'unfinished' || verdict === 'sketch';
-  return { words, kind: isOpen ? 'open' : (COLOURS[exit] ?? '') };
+  return { words: capitalize(wordsOf(focus)), kind: isOpen ? 'open' : (COLOURS[exit] ?? '') };
+}
+
+function wordsOf({ exit, verdict = 'done' }: Outcome): string {
+  return exit === EXIT.bug ? 'this is a bug in sameview' : verdict;
 }

@@ -13,11 +13,14 @@ import {
   mainFile,
   type Session,
   textFiles,
+  withEdited,
+  withoutFile,
   withRenamed,
 } from '../session.js';
 import { hintFor, type Tab } from '../tabs.js';
 import { languageIn } from './languages.js';
 import { questionButtons } from './questions.js';
+import { rememberedFile, rememberFile } from './shown-file.js';
 
 /**
  * What the user can do in the panel. The owner applies each action and then calls `show`. A session
@@ -62,12 +65,16 @@ export class SourcePanel {
     onchange: () => this.select(this.#files.value),
   });
   readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
+  readonly #remove = textButton('Remove', () => this.#removeFile(), {
+    title: 'Remove this file from the document',
+  });
   readonly #discard = textButton('', () => this.actions.discard());
   readonly #toolbar = h('div', { class: 'toolbar row' });
   readonly #questions = h('div', { class: 'questions' });
   readonly editing: SourceEditor;
   readonly element: HTMLElement;
   #history: DocumentHistory | undefined;
+  #documentId = '';
   #session: Session = { line: '', files: {} };
   #remarks: readonly FileRemark[] = [];
   #goals: ProgramOutput['goals'];
@@ -87,6 +94,7 @@ export class SourcePanel {
     const toolbar = [
       this.#files,
       this.#name,
+      this.#remove,
       textButton('Open', () => this.#picker.click(), { title: 'Open files from your computer' }),
       this.editing.buttons,
       this.#discard,
@@ -122,7 +130,8 @@ export class SourcePanel {
     const isSameFile = history === this.#history && names.includes(file) && !isLeftBehind;
     this.#session = session;
     if (isSameFile) editor.update(session.files[this.editing.file] as string);
-    else this.#showFile(main);
+    else if (history === this.#history) this.#showFile(main);
+    else this.#showDocument(documents.id);
     if (!isSameLine) builder.show(this.#chainOptions());
     if (history !== this.#history) fill(this.#questions, questionButtons(tab, this.actions.ask));
     this.#history = history;
@@ -130,6 +139,8 @@ export class SourcePanel {
     fill(this.#hint, withCode(hintFor(tab, start, session)));
     fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.editing.file)));
     set(this.#files, 'hidden', names.length < 2);
+    // A tab with examples needs a file. Its last one goes with the document.
+    set(this.#remove, 'hidden', names.length < (tab.questions ? 1 : 2));
     set(this.#toolbar, 'hidden', names.length === 0 && !history.isEdited);
     for (const it of [this.#name, download, editor.element]) set(it, 'hidden', names.length === 0);
     set(this.#questions, 'hidden', names.length > 0);
@@ -163,7 +174,16 @@ export class SourcePanel {
     return option ? `To tap, remove ${option} and state it in the file’s header instead.` : {};
   }
 
+  /** Opens a document on the file that this window showed last, or else on its main file. */
+  #showDocument(id: string): void {
+    const remembered = rememberedFile(id);
+    const file = textFiles(this.#session).find((name) => name === remembered);
+    this.#documentId = id;
+    this.#showFile(file ?? mainFile(this.#session) ?? '');
+  }
+
   #showFile(name: string): void {
+    rememberFile(this.#documentId, name);
     this.#files.value = name;
     this.#name.value = name;
     this.editing.open(name, name === '' ? '' : (this.#session.files[name] as string));
@@ -171,8 +191,14 @@ export class SourcePanel {
   }
 
   #edit(text: string, isTyped: boolean): void {
-    const files = { ...this.#session.files, [this.editing.file]: text };
-    this.actions[isTyped ? 'type' : 'change']({ ...this.#session, files });
+    const edited = withEdited(this.#session, { [this.editing.file]: text });
+    this.actions[isTyped ? 'type' : 'change'](edited);
+  }
+
+  #removeFile(): void {
+    const { file } = this.editing;
+    this.actions.change(withoutFile(this.#session, file));
+    if (this.#history?.isSaved) this.editing.tell(`Removed ${file}. Undo brings it back.`);
   }
 
   /** A name without an extension keeps the old one. */

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { newFiles, withNewFiles } from '../../../../src/app/playground/files/written-files.js';
+import { newFiles, planOutput } from '../../../../src/app/playground/files/written-files.js';
+import { isSecret } from '../../../../src/app/playground/link/secret-files.js';
+import {
+  type Session,
+  withEdited,
+  withoutFile,
+  withRenamed,
+} from '../../../../src/app/playground/session.js';
 import { bytesOf } from '../../../../src/support/input/bytes.js';
 
 const session = (text: string) => ({ line: 'generate -o a.chain', files: { 'a.chain': text } });
@@ -15,15 +22,49 @@ test('only files that commands read are new, and only if their text has changed'
   expect(newFiles(session('x\n'), written)).toEqual([['a.csv', '']]);
 });
 
-test('a written file replaces one only after a change to something else', () => {
-  const written = [['a.chain', 'generated']] as const;
-  const edited = session('edited');
-  expect(withNewFiles(edited, written, { ...edited, line: '' })).toEqual(session('generated'));
-  expect(withNewFiles(edited, written, session('edite'))).toContain('Kept your version of a.chain');
-  expect(withNewFiles(edited, written, undefined)).toContain('Kept your version of a.chain');
+const WRITTEN = [['a.chain', 'generated']] as const;
+
+function afterWriting(start: Session, reads: readonly string[] = []): Session {
+  const plan = planOutput(start, WRITTEN, reads);
+  if (plan.kind === 'too-large') throw new Error(plan.reason);
+  return plan.next;
+}
+
+test('a command replaces its own file, but asks about one that the user has edited', () => {
+  const written = afterWriting({ line: '', files: {} });
+  const edited = withEdited(written, { 'a.chain': 'mine' });
+  const question = { kind: 'offer', action: 'Replace your version of a.chain' };
+
+  expect(planOutput(written, WRITTEN, []).kind).toBe('add');
+  expect(planOutput({ ...edited, line: 'another' }, WRITTEN, [])).toMatchObject(question);
+  expect(planOutput(session('opened'), WRITTEN, [])).toMatchObject(question);
+
+  const renamed = withRenamed(
+    withoutFile(withEdited(written, { b: '' }), 'a.chain'),
+    'b',
+    'a.chain',
+  );
+  expect(planOutput(renamed, WRITTEN, [])).toMatchObject(question);
+});
+
+test('a file is only offered while the line is being typed, or after it was removed', () => {
+  const removed = withoutFile(afterWriting({ line: '', files: {} }), 'a.chain');
+  expect(removed.files).toEqual({});
+  for (const start of [removed, { line: '', files: {}, holdsOutput: true }]) {
+    expect(planOutput(start, WRITTEN, []).kind).toBe('offer');
+  }
+});
+
+test('a file is secret if worksheet has written it, or if it was made from a secret file', () => {
+  const start = { line: 'expand ada', files: { ada: '' }, secretIds: ['ada'] };
+  const sessions = [
+    afterWriting({ line: 'worksheet', files: {} }),
+    afterWriting(start, ['ada']),
+    afterWriting(start),
+  ];
+  expect(sessions.map((next) => isSecret(next, 'a.chain'))).toEqual([true, true, false]);
 });
 
 test('a file that is too large for the editor is not added', () => {
-  const written = [['b.chain', 'x'.repeat(1_000_001)]] as const;
-  expect(withNewFiles(session(''), written, undefined)).toContain('larger than 1 MB');
+  expect(planOutput(session(''), [['b.chain', 'x'.repeat(1_000_001)]], []).kind).toBe('too-large');
 });

@@ -1,0 +1,43 @@
+import { EXIT } from '../../../commands/framework/host/host.js';
+import type { Outcome, ProgramOutput } from '../program.js';
+import { isInLine, pathIn, type Session, subjectOf } from '../session.js';
+
+type Commands = readonly (readonly string[])[];
+
+/** A result as it is shown next to one file. */
+export interface Focus extends Outcome {
+  /** What the outcome is about, if that is not the file on the screen. */
+  readonly subject?: string;
+  /** The other files that have failed, with their outcomes. */
+  readonly failures: readonly (readonly [name: string, outcome: Outcome])[];
+}
+
+/** Picks the outcome of the file on the screen, and lists the failures of the others. */
+export function focusOn(file: string | undefined, session: Session, output: ProgramOutput): Focus {
+  const { exit, verdict, fileResults = new Map<string, Outcome>() } = output;
+  const failures = [...fileResults].filter(
+    ([name, outcome]) => name !== file && outcome.exit !== EXIT.holds,
+  );
+  const own = file === undefined ? undefined : fileResults.get(file);
+  if (own) return { ...own, failures };
+
+  const isAboutFile = file === undefined || (fileResults.size === 0 && isInLine(session, file));
+  if (isAboutFile) return { exit, verdict, missing: output.missing, goals: output.goals, failures };
+
+  const subject = subjectOf(session);
+  const missing = fileResults.size === 0 ? output.missing : undefined;
+  return { exit, verdict, subject, missing: missing && `${subject}: ${missing}`, failures };
+}
+
+/** Narrows commands that check several files to one of them, to draw or explore that file. */
+export function commandsFor(
+  file: string | undefined,
+  commands: Commands,
+  output: ProgramOutput | undefined,
+): Commands {
+  const results = output?.fileResults;
+  if (file === undefined || !results?.has(file)) return commands;
+
+  const [name = '', ...words] = commands.at(-1) ?? [];
+  return [[name, `./${file}`, ...words.filter((word) => !results.has(pathIn(word)))]];
+}
