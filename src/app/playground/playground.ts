@@ -332,7 +332,7 @@ class Playground {
     };
     // A change would erase the steps to redo.
     if (plan.kind === 'add' && !this.#history.canRedo) keep();
-    else this.#runner.result.offer(plan.action, keep);
+    else this.#runner.status.offerOutput(plan.action, keep);
   }
 
   #onTyped(session: Session): void {

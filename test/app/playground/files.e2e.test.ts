@@ -159,7 +159,7 @@ test('a typed line writes its file on Enter, and asks before it replaces an edit
   await visit.click('Replace your version of hw.chain');
   expect(await editorText(visit)).toContain('n=4');
 
-  await visit.click('Remove');
+  await visit.click('Remove file');
   await visit.sees('Save hw.chain in this document');
   expect(await fileMenu().locator('option').count()).toBe(0);
 });

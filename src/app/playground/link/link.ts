@@ -55,6 +55,6 @@ function reasonAgainst(
 
   // A line that was not understood may be a mistyped `worksheet` with its seed and salt.
   if (phase === 'invalid') return 'Fix the error in the command line first.';
-  if (phase === 'pending') return 'The command has not run yet, so its files are not known.';
+  if (phase === 'pending') return 'Let the command run first, to see which files it reads.';
   return undefined;
 }

@@ -18,7 +18,6 @@ const MAX_LEADING_LINES = 10;
 /** Shows a command's report and its diagram. */
 export class ResultPanel {
   readonly element = h('section', { class: 'result', 'aria-label': 'Result' });
-  readonly #offer = h('p', { class: 'row' });
   #shown: Evaluation | undefined;
 
   /** `open` is called with an algorithm that the reader wants to edit. */
@@ -35,12 +34,6 @@ export class ResultPanel {
   /** Dims the result, which stays in place until there is a new one. */
   markOutdated(): void {
     set(this.element, 'aria-busy', 'true');
-    fill(this.#offer);
-  }
-
-  /** Shows a button above the current result. */
-  offer(label: string, accept: () => void): void {
-    fill(this.#offer, textButton(label, accept, { class: 'keep' }));
   }
 
   /** Folds the last result away, because no new one will replace it. */
@@ -53,12 +46,11 @@ export class ResultPanel {
   show(evaluation: Evaluation | undefined): void {
     const { missing, algorithm } = evaluation ?? {};
     this.#shown = evaluation;
-    fill(this.#offer);
     set(this.element, 'aria-busy', undefined);
     fill(
       this.element,
       missing && h('p', { class: 'note missing' }, missing),
-      evaluation && [this.#offer, downloadsOf(evaluation, this.onDownload), partsOf(evaluation)],
+      evaluation && [downloadsOf(evaluation, this.onDownload), partsOf(evaluation)],
       algorithm && this.#sourceOf(algorithm),
     );
   }

@@ -17,6 +17,7 @@ export class StatusLine {
   readonly #badge = h('p', { class: 'verdict', role: 'status' });
   readonly #progress = h('p', { class: 'progress' });
   readonly #failures = h('p', { class: 'failures' });
+  readonly #output = h('p', { class: 'output' });
   readonly #button = textButton('', () => this.#act?.());
   readonly #offer = textButton('', () => this.#check?.(), {
     class: 'offer',
@@ -27,6 +28,7 @@ export class StatusLine {
     { class: 'status row' },
     h('div', { class: 'outcome' }, this.#badge, this.#button, this.#offer),
     this.#failures,
+    this.#output,
     this.#progress,
   );
   #act: (() => void) | undefined;
@@ -37,6 +39,11 @@ export class StatusLine {
     this.#check = file?.check;
     fill(this.#offer, file && `Check ${file.name}`);
     set(this.#offer, 'hidden', file === undefined);
+  }
+
+  /** Offers to add the command's output to the document, until the status changes. */
+  offerOutput(label: string, accept: () => void): void {
+    fill(this.#output, textButton(label, accept));
   }
 
   showWorking(words: string, stop: () => void): void {
@@ -67,6 +74,7 @@ export class StatusLine {
     this.#badge.className = `verdict ${kind}`;
     if (this.#badge.textContent !== words) fill(this.#badge, words);
     fill(this.#failures);
+    fill(this.#output);
     fill(this.#progress);
     fill(this.#button, action?.[0]);
     set(this.#button, 'hidden', action === undefined);

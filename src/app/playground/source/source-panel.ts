@@ -65,7 +65,7 @@ export class SourcePanel {
     onchange: () => this.select(this.#files.value),
   });
   readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
-  readonly #remove = textButton('Remove', () => this.#removeFile(), {
+  readonly #remove = textButton('Remove file', () => this.#removeFile(), {
     title: 'Remove this file from the document',
   });
   readonly #discard = textButton('', () => this.actions.discard());

@@ -20,7 +20,7 @@ test.each<[string, RunState, string]>([
   ['sameview grade 7 . | check -', { phase: 'pending', reads: [] }, 'the grade command'],
   ['verify .', { phase: 'running', reads: ['a.chain', 'ada.chain'] }, 'reads ada.chain.'],
   ['workshet --salt x', { phase: 'invalid', reads: [] }, 'Fix the error'],
-  ['workshet --salt x', { phase: 'pending', reads: [] }, 'has not run yet'],
+  ['workshet --salt x', { phase: 'pending', reads: [] }, 'Let the command run first'],
 ])('there is no link to "%s" in the state %j', (line, run, reason) => {
   expect(linkTo({ ...SESSION, line }, run)).toEqual({
     kind: 'refused',
