@@ -24,6 +24,7 @@ import { OptionFields } from './options/option-fields.js';
 import { exploreCommands } from './result/drawing.js';
 import { type PythonSupport, SessionRunner } from './result/session-runner.js';
 import {
+  type DocumentVersion,
   type Example,
   formatSession,
   isInLine,
@@ -160,7 +161,7 @@ class Playground {
     return this.#documents.get(this.#tab)!.history();
   }
 
-  get #session(): Session {
+  get #session(): DocumentVersion {
     return this.#history.current;
   }
 
@@ -335,7 +336,7 @@ class Playground {
     else this.#runner.status.offerOutput(plan.action, keep);
   }
 
-  #onTyped(session: Session): void {
+  #onTyped(session: DocumentVersion): void {
     this.#history.change(session, Date.now());
     this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
   }
@@ -345,19 +346,19 @@ class Playground {
     this.#show(this.#tab, DELAY.other);
   }
 
-  #change(session: Session): void {
+  #change(session: DocumentVersion): void {
     this.#history.change(session);
     this.#show(this.#tab);
   }
 
   /** Updates what the document records about its files, which needs no run and no undo step. */
-  #amend(session: Session): void {
+  #amend(session: DocumentVersion): void {
     if (session !== this.#session) this.#history.amend(session);
   }
 
   /** Opens a session as a document of its own. */
   #load({ line, files, shown }: LinkedSession, tab = tabFor({ line, files })): void {
-    const session: Session = { line, files, secretIds: [] };
+    const session: DocumentVersion = { line, files, secretIds: [] };
     this.#documents.get(tab)!.open(session);
     this.#show(tab);
     if (shown !== undefined) this.#source.select(shown);

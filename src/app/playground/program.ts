@@ -31,7 +31,7 @@ export type EmbeddedAssets = Omit<PageAssets, 'algorithmWorker'>;
 export type ProgramReport = { readonly progress: string } | { readonly read: string };
 
 /** The result for a whole command line, or for one of its files. */
-export interface Outcome {
+export interface VerdictSummary {
   readonly exit: number;
   /** The verdict in a word or two, if the command gives one. */
   readonly verdict?: string | undefined;
@@ -42,13 +42,13 @@ export interface Outcome {
 }
 
 /** A pipeline's output, and the outcome of its last command. */
-export interface ProgramOutput extends Outcome {
+export interface ProgramOutput extends VerdictSummary {
   readonly stdout: string;
   readonly stderr: string;
   /** The end of what the user's algorithm printed. */
   readonly printed?: string;
   /** If several proofs were checked, the outcome for each file. */
-  readonly fileResults?: ReadonlyMap<string, Outcome> | undefined;
+  readonly fileResults?: ReadonlyMap<string, VerdictSummary> | undefined;
   /** Whether a command has rejected its arguments. */
   readonly hasUsageError?: boolean;
   readonly remarks?: readonly FileRemark[];

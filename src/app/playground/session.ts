@@ -1,10 +1,12 @@
 import { packText, unpackText } from '../../explorer/editor/packed-text.js';
-import { type Session as PlainSession, sessionIn } from '../../explorer/editor/store/session.js';
+import { type Session, sessionIn } from '../../explorer/editor/store/session.js';
 import { commandsOf, lineOf } from '../../scenario/command-line.js';
 import { type FileType, typeOf } from './files/file-type.js';
 
-/** A command line with its files, and what a document records about them. A link has no records. */
-export interface Session extends PlainSession {
+export type { Session };
+
+/** A session, and what its document records about the files. A link has no such records. */
+export interface DocumentVersion extends Session {
   /** The IDs of the files that no link may hold. Absent if release 3.0.0 or older stored this. */
   readonly secretIds?: readonly string[];
   /** A file's ID is its name, unless it is listed here. It keeps its ID when it is renamed. */
@@ -78,24 +80,24 @@ export function subjectOf(session: Session): string {
 }
 
 /** Identifies a file in all versions of its document. */
-export function idOf({ ids = {} }: Session, name: string): string {
+export function idOf({ ids = {} }: DocumentVersion, name: string): string {
   return (Object.hasOwn(ids, name) && ids[name]) || name;
 }
 
 /** Adds or replaces files with the user's own texts. */
-export function withEdited(session: Session, files: Session['files']): Session {
+export function withEdited(session: DocumentVersion, files: Session['files']): DocumentVersion {
   const generated = session.generated?.filter((name) => !Object.hasOwn(files, name)) ?? [];
   return { ...session, files: { ...session.files, ...files }, generated };
 }
 
 /** Removes a file. If the command line writes it, it comes back only on request. */
-export function withoutFile(session: Session, removed: string): Session {
+export function withoutFile(session: DocumentVersion, removed: string): DocumentVersion {
   const files = Object.entries(session.files).filter(([name]) => name !== removed);
   return { ...session, files: Object.fromEntries(files), holdsOutput: true };
 }
 
 /** Renames a file, in the command line too. */
-export function withRenamed(session: Session, from: string, to: string): Session {
+export function withRenamed(session: DocumentVersion, from: string, to: string): DocumentVersion {
   const renamed = (word: string): string =>
     pathIn(word) === from ? word.replace(from, () => to) : word;
   const files = Object.entries(session.files).map(([name, it]) => [name === from ? to : name, it]);

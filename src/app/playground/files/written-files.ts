@@ -1,7 +1,7 @@
 import { readableText } from '../../../support/input/bytes.js';
 import { list } from '../../../support/text/list.js';
 import { isSecret, teachingCommandIn, withSecrets } from '../link/secret-files.js';
-import type { Session } from '../session.js';
+import type { DocumentVersion } from '../session.js';
 import { editorText, MAX_MEGABYTES } from '../source/opened-files.js';
 
 /** The files that a command line has written, by their paths. */
@@ -12,7 +12,10 @@ const NEVER_READ =
   /\.(?:html?|svg|tex|tikz|md|mmd|mermaid|dot|gv|v|xml|zip)$|(?:^|\/)\.sameview-backups\//i;
 
 /** The written files that a later command may read, and that the session lacks in this version. */
-export function newFiles(session: Session, written: WrittenFiles = new Map()): [string, string][] {
+export function newFiles(
+  session: DocumentVersion,
+  written: WrittenFiles = new Map(),
+): [string, string][] {
   return [...written]
     .filter(([path]) => !NEVER_READ.test(path))
     .map(([path, bytes]): [string, string] => [
@@ -30,7 +33,7 @@ export type OutputPlan =
       readonly kind: 'add' | 'offer';
       /** Says what adding the files does, as a button's label. */
       readonly action: string;
-      readonly next: Session;
+      readonly next: DocumentVersion;
     };
 
 /**
@@ -38,7 +41,7 @@ export type OutputPlan =
  * all are added or none. `reads` are the files that the command line has read.
  */
 export function planOutput(
-  session: Session,
+  session: DocumentVersion,
   files: readonly (readonly [name: string, text: string])[],
   reads: readonly string[],
 ): OutputPlan {
@@ -52,7 +55,7 @@ export function planOutput(
 
   const names = files.map(([name]) => name);
   const { generated = [] } = session;
-  const added: Session = {
+  const added: DocumentVersion = {
     ...session,
     files: { ...session.files, ...Object.fromEntries(files) },
     generated: [...new Set([...generated, ...names])],

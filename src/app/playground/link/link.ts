@@ -1,5 +1,5 @@
 import { list } from '../../../support/text/list.js';
-import { formatSession, type Session } from '../session.js';
+import { type DocumentVersion, formatSession } from '../session.js';
 import { isSecret, teachingCommandIn } from './secret-files.js';
 
 /** How far a command line has come, and which of the document's files it has read. */
@@ -9,7 +9,7 @@ export interface RunState {
   readonly reads: readonly string[];
 }
 
-export type Link =
+export type SharedLink =
   | { readonly kind: 'link'; readonly fragment: string; readonly contents: string }
   | { readonly kind: 'refused'; readonly reason: string };
 
@@ -17,7 +17,7 @@ export type Link =
  * Makes a link with a session's command line and the files that it has read, or says why there is
  * none. The link opens on the file `shown` if it holds that file.
  */
-export function linkTo(session: Session, run: RunState, shown?: string): Link {
+export function linkTo(session: DocumentVersion, run: RunState, shown?: string): SharedLink {
   const files = Object.entries(session.files).filter(([name]) => run.reads.includes(name));
   const names = files.map(([name]) => name);
   const reason = reasonAgainst(session, run, names);
@@ -36,7 +36,7 @@ export function linkTo(session: Session, run: RunState, shown?: string): Link {
 const UNFINISHED = ' The command has not finished, so it may need more files.';
 
 function reasonAgainst(
-  session: Session,
+  session: DocumentVersion,
   { phase }: RunState,
   names: readonly string[],
 ): string | undefined {

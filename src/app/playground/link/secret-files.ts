@@ -1,7 +1,7 @@
 import { normalize } from 'pathe';
 import { commandsOf } from '../../../scenario/command-line.js';
 import { typeOf } from '../files/file-type.js';
-import { idOf, type Session } from '../session.js';
+import { type DocumentVersion, idOf } from '../session.js';
 
 /*
  * A file is secret if it is an assignment, or if `worksheet` or `grade` has read or written it.
@@ -17,12 +17,12 @@ export function teachingCommandIn(line: string): string | undefined {
   return names.find((name) => TEACHING_COMMANDS.includes(name));
 }
 
-export function isSecret(session: Session, name: string): boolean {
+export function isSecret(session: DocumentVersion, name: string): boolean {
   return session.secretIds?.includes(idOf(session, name)) ?? false;
 }
 
 /** Marks files as secret. Returns the same session if that changes nothing. */
-export function withSecrets(session: Session, names: readonly string[]): Session {
+export function withSecrets(session: DocumentVersion, names: readonly string[]): DocumentVersion {
   return withSecretIds(
     session,
     names.map((name) => idOf(session, name)),
@@ -33,25 +33,28 @@ export function withSecrets(session: Session, names: readonly string[]): Session
  * Brings a session's marks up to date, before its command runs. Returns the same session if that
  * changes nothing. `versions` are all sessions of its document.
  */
-export function withCurrentSecrets(session: Session, versions: readonly Session[]): Session {
+export function withCurrentSecrets(
+  session: DocumentVersion,
+  versions: readonly DocumentVersion[],
+): DocumentVersion {
   const marked = versions.flatMap(({ secretIds = [] }) => secretIds);
   const updated = withSecretIds(session, [...marked, ...unrecordedSecretIds(versions)]);
   return withSecrets(updated, [...assignmentsIn(session), ...teachingArguments(session)]);
 }
 
 /** Gives new IDs to the files of an example, which replace those that had their names. */
-export function withFreshIds(example: Session): Session {
+export function withFreshIds(example: DocumentVersion): DocumentVersion {
   const ids = Object.keys(example.files).map((name) => [name, `${name}#${Date.now()}`]);
   return { ...example, ids: Object.fromEntries(ids) };
 }
 
-function withSecretIds(session: Session, ids: readonly string[]): Session {
+function withSecretIds(session: DocumentVersion, ids: readonly string[]): DocumentVersion {
   const secretIds = [...new Set([...(session.secretIds ?? []), ...ids])];
   return secretIds.length === session.secretIds?.length ? session : { ...session, secretIds };
 }
 
 /** Older releases kept no marks, so any file that they stored for teaching may be secret. */
-function unrecordedSecretIds(versions: readonly Session[]): readonly string[] {
+function unrecordedSecretIds(versions: readonly DocumentVersion[]): readonly string[] {
   const unrecorded = versions.filter(({ secretIds }) => secretIds === undefined);
   const isForTeaching = unrecorded.some(
     (version) => teachingCommandIn(version.line) || assignmentsIn(version).length > 0,
@@ -60,14 +63,14 @@ function unrecordedSecretIds(versions: readonly Session[]): readonly string[] {
 }
 
 /** An assignment is recognised by its content, whatever its extension is. */
-function assignmentsIn({ files }: Session): readonly string[] {
+function assignmentsIn({ files }: DocumentVersion): readonly string[] {
   return Object.entries(files)
     .filter(([, text]) => typeof text === 'string' && typeOf('', text) === 'assignment')
     .map(([name]) => name);
 }
 
 /** The files given to `worksheet` or `grade`, which may fail or be stopped before it reads them. */
-function teachingArguments({ line, files }: Session): readonly string[] {
+function teachingArguments({ line, files }: DocumentVersion): readonly string[] {
   const isGiven = (name: string, [command = '', ...words]: readonly string[]): boolean =>
     TEACHING_COMMANDS.includes(command) &&
     words.some((word, index) => {

@@ -1,20 +1,20 @@
 import { EXIT } from '../../../commands/framework/host/host.js';
-import type { Outcome, ProgramOutput } from '../program.js';
+import type { ProgramOutput, VerdictSummary } from '../program.js';
 import { isInLine, pathIn, type Session, subjectOf } from '../session.js';
 
 type Commands = readonly (readonly string[])[];
 
 /** A result as it is shown next to one file. */
-export interface Focus extends Outcome {
+export interface Focus extends VerdictSummary {
   /** What the outcome is about, if that is not the file on the screen. */
   readonly subject?: string;
   /** The other files that have failed, with their outcomes. */
-  readonly failures: readonly (readonly [name: string, outcome: Outcome])[];
+  readonly failures: readonly (readonly [name: string, outcome: VerdictSummary])[];
 }
 
 /** Picks the outcome of the file on the screen, and lists the failures of the others. */
 export function focusOn(file: string | undefined, session: Session, output: ProgramOutput): Focus {
-  const { exit, verdict, fileResults = new Map<string, Outcome>() } = output;
+  const { exit, verdict, fileResults = new Map<string, VerdictSummary>() } = output;
   const failures = [...fileResults].filter(
     ([name, outcome]) => name !== file && outcome.exit !== EXIT.holds,
   );

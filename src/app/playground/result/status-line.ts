@@ -2,7 +2,7 @@ import { EXIT } from '../../../commands/framework/host/host.js';
 import { fill, h, set } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
 import { capitalize } from '../../../support/text/capitalize.js';
-import type { Outcome } from '../program.js';
+import type { VerdictSummary } from '../program.js';
 import type { Focus } from './focus.js';
 
 const COLOURS: Readonly<Record<number, string>> = {
@@ -97,6 +97,6 @@ function badgeOf(focus: Focus): Badge {
   return { words: capitalize(wordsOf(focus)), kind: isOpen ? 'open' : (COLOURS[exit] ?? '') };
 }
 
-function wordsOf({ exit, verdict = 'done' }: Outcome): string {
+function wordsOf({ exit, verdict = 'done' }: VerdictSummary): string {
   return exit === EXIT.bug ? 'this is a bug in sameview' : verdict;
 }

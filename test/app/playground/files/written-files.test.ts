@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { newFiles, planOutput } from '../../../../src/app/playground/files/written-files.js';
 import { isSecret } from '../../../../src/app/playground/link/secret-files.js';
 import {
-  type Session,
+  type DocumentVersion,
   withEdited,
   withoutFile,
   withRenamed,
@@ -24,7 +24,7 @@ test('only files that commands read are new, and only if their text has changed'
 
 const WRITTEN = [['a.chain', 'generated']] as const;
 
-function afterWriting(start: Session, reads: readonly string[] = []): Session {
+function afterWriting(start: DocumentVersion, reads: readonly string[] = []): DocumentVersion {
   const plan = planOutput(start, WRITTEN, reads);
   if (plan.kind === 'too-large') throw new Error(plan.reason);
   return plan.next;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { linkTo, type RunState } from '../../../../src/app/playground/link/link.js';
-import { parseSession, type Session } from '../../../../src/app/playground/session.js';
+import { type DocumentVersion, parseSession } from '../../../../src/app/playground/session.js';
 
 const files = { 'a.chain': '# Homework 3: solutions\n', 'ada.chain': '', 'notes.txt': '' };
-const SESSION: Session = { line: 'check a.chain', files, secretIds: ['ada.chain'] };
+const SESSION: DocumentVersion = { line: 'check a.chain', files, secretIds: ['ada.chain'] };
 
 test.each(['running', 'finished'] as const)('a link holds only what a %s command read', (phase) => {
   const link = linkTo(SESSION, { phase, reads: ['a.chain'] }, 'ada.chain');

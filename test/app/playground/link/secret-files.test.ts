@@ -5,12 +5,15 @@ import {
   withFreshIds,
   withSecrets,
 } from '../../../../src/app/playground/link/secret-files.js';
-import { type Session, withRenamed } from '../../../../src/app/playground/session.js';
+import { type DocumentVersion, withRenamed } from '../../../../src/app/playground/session.js';
 import { DocumentHistory } from '../../../../src/explorer/editor/store/document-history.js';
 
 const ASSIGNMENT = '{"format": "sameview/assignment", "version": 1}';
 
-function secretsOf(session: Session, others: readonly Session[] = []): readonly string[] {
+function secretsOf(
+  session: DocumentVersion,
+  others: readonly DocumentVersion[] = [],
+): readonly string[] {
   const marked = withCurrentSecrets(session, [session, ...others]);
   return Object.keys(marked.files).filter((name) => isSecret(marked, name));
 }
