@@ -6,14 +6,12 @@ import type { Marking } from './grade.js';
  * chain. An answer that would earn more under another convention never gets a final lower grade.
  */
 
-/** The ways to read one answer. */
-export interface Conventions {
-  /** Marks the answer under the convention that is assumed. */
-  readonly mark: () => Promise<Marking>;
-  /** The conventions that nothing rules out. */
-  readonly others: readonly OtherConvention[];
+/** What a marking's worth depends on, apart from the marking itself. */
+interface PartScoring {
+  readonly isPartial?: boolean | undefined;
 }
 
+/** Another way to read an answer than the one that is assumed. */
 export interface OtherConvention {
   /** Returns undefined if the answer, or its marking so far, rules out this convention. */
   readonly mark: (soFar: Marking) => Promise<Marking | undefined>;
@@ -24,19 +22,21 @@ export interface OtherConvention {
 }
 
 /**
- * Marks an answer and, unless it is right, marks it again under each other convention. A better
- * result replaces the first one, or leaves the grade open if its convention is in doubt.
+ * Marks an answer again under each other convention, until it is right. A better result replaces
+ * the assumed one, or leaves the grade open if its convention is in doubt.
  */
-export async function markUnderConventions(
-  { mark, others }: Conventions,
-  { isPartial = false }: { readonly isPartial?: boolean | undefined },
+export async function tryOtherConventions(
+  assumed: Marking,
+  conventions: readonly OtherConvention[],
+  part: PartScoring,
 ): Promise<Marking> {
-  let best = await mark();
-  for (const { mark: markAgain, doubt, isAsLikely = false } of others) {
+  let best = assumed;
+  for (const { mark, doubt, isAsLikely = false } of conventions) {
     if (best.status === 'right') break;
-    const other = await markAgain(best);
+    const other = await mark(best);
     if (other === undefined) continue;
-    const gain = rankOf(other, isPartial) - rankOf(best, isPartial);
+
+    const gain = rankOf(other, part) - rankOf(best, part);
     if (gain <= 0 && !isAsLikely) continue;
     if (doubt !== undefined && gain !== 0) return openMarking(best, doubt);
     best = other;
@@ -44,14 +44,20 @@ export async function markUnderConventions(
   return best;
 }
 
+/** Returns the marking that may earn more, or the `preferred` one if they earn the same. */
+export function betterMarking(preferred: Marking, other: Marking, part: PartScoring): Marking {
+  return rankOf(other, part) > rankOf(preferred, part) ? other : preferred;
+}
+
 /**
  * Orders markings by what they may earn. An open answer may still earn all points, unless it has
  * a proposed score or is unreadable, as every answer with a p0 is when it is counted from 1.
  */
-function rankOf({ status, share = 0, proposedShare, faults }: Marking, isPartial: boolean): number {
+function rankOf({ status, share = 0, proposedShare, faults }: Marking, part: PartScoring): number {
   if (status === 'right') return Number.POSITIVE_INFINITY;
-  if (status === 'wrong') return isPartial ? share : 0;
+  if (status === 'wrong') return part.isPartial ? share : 0;
   if (proposedShare !== undefined) return proposedShare;
+
   const isUnreadable = faults('few').some(
     ({ code }) => code.startsWith('format.') || code === 'answer.unclear',
   );

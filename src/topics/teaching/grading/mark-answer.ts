@@ -1,7 +1,7 @@
 import { Reading } from '../../../support/input/reading.js';
 import type { Attempt } from '../submissions/attempt.js';
 import type { ChainPart, FormPart, TextPart } from './assignment.js';
-import { type Conventions, markUnderConventions, type OtherConvention } from './convention.js';
+import { betterMarking, type OtherConvention, tryOtherConventions } from './convention.js';
 import { hasFault, type Marking, startsElsewhere } from './grade.js';
 import { markChain, markReversedChain } from './mark-chain.js';
 import { codeIn, markForm } from './mark-form.js';
@@ -19,106 +19,152 @@ export function markAnswer(
   reading: Reading,
   statedFirst: number | undefined,
 ): Promise<Marking> {
-  if ('questions' in part)
-    return markUnderConventions(formConventions(attempt, part, reading, statedFirst), part);
-  return markEachSize(part, (task) =>
-    markUnderConventions(chainConventions(attempt, task, reading, statedFirst), task),
-  );
-}
-
-/*
- * A chain is marked as it is written, and then under other conventions that its author may have
- * used. The functions below nest in this order, from the outside in:
- *
- * 1. `chainConventions` tries other numbers for the rounds.
- * 2. `numberingConventions` counts the processes from p0 or from p1.
- * 3. `markInEitherDirection` swaps a part's two ends, for a chain from 100 to 000 if the part
- *    asks for one from 000 to 100.
- * 4. `markBetweenEnds` lets a proof of the bound run from 111 to 000.
- */
-
-function chainConventions(
-  attempt: Attempt,
-  part: ChainPart,
-  reading: Reading,
-  statedFirst: number | undefined,
-): Conventions {
-  const { mark, others } = numberingConventions(attempt, part, reading, statedFirst);
-  const markCorrected = (corrected: Attempt): Promise<Marking> => {
-    const fresh = new Reading(reading.isStrict, reading.first);
-    return markUnderConventions(numberingConventions(corrected, part, fresh, statedFirst), part);
-  };
-  return { mark, others: [...others, ...roundConventions(attempt, part, markCorrected)] };
-}
-
-function numberingConventions(
-  attempt: Attempt,
-  part: ChainPart,
-  reading: Reading,
-  statedFirst: number | undefined,
-): Conventions {
-  const { isStrict, first } = reading;
-  const other = 1 - first;
-  const doubted = (task: ChainPart, from: number, doubt: string): OtherConvention => ({
-    mark: async () =>
-      from === first || mayCountFrom(from, attempt.text, isStrict)
-        ? markInEitherDirection(attempt, task, new Reading(isStrict, from))
-        : undefined,
-    doubt,
-  });
-  const isSettled = statedFirst === first;
-  const others = isSettled ? [] : [doubted(part, other, chainDoubt(other))];
-  if (first === 1 && part.endsFromOne) {
-    const task = { ...part, requirements: { ...part.requirements, ...part.endsFromOne } };
-    for (const from of isSettled ? [first] : [first, other])
-      others.push(doubted(task, from, ENDS_DOUBT));
-  }
-  return { mark: () => markInEitherDirection(attempt, part, reading), others };
-}
-
-/** Because ~ is symmetric, a chain from `to` to `from` solves the task as well. */
-async function markInEitherDirection(
-  attempt: Attempt,
-  task: ChainPart,
-  reading: Reading,
-): Promise<Marking> {
-  const forwards = await markBetweenEnds(attempt, task, reading);
-  const { from, to, executions, lastMessages } = task.requirements;
-  const hasOtherEnds =
-    forwards.isBackwards || hasFault(forwards, from ? 'claim.start' : 'claim.end');
-  // An exercise that asks for the next execution does have a direction.
-  if (!(from || to) || lastMessages || !(hasOtherEnds || forwards.status === 'open'))
-    return forwards;
-  const swapped = { from: to, to: from, executions: executions?.toReversed() };
-  const requirements = { ...task.requirements, ...swapped };
-  const backwards = await markBetweenEnds(attempt, { ...task, requirements }, reading);
-  // If both directions earn the same, the feedback is for the one in which the start is right.
-  const startsAtEnd = hasOtherEnds && to && !startsElsewhere(backwards);
-  const [likely, other] = startsAtEnd ? [backwards, forwards] : [forwards, backwards];
-  return markUnderConventions(
-    { mark: async () => likely, others: [{ mark: async () => other }] },
-    task,
-  );
-}
-
-/** Keeps `from` and `to` in their places, but lets a proof of the bound start at all inputs 1. */
-function markBetweenEnds(attempt: Attempt, task: ChainPart, reading: Reading): Promise<Marking> {
-  // Unless the model has a problem, a chain that runs backwards is rejected for its start.
-  const allowsAnyStart = task.requirements.model?.problem !== undefined;
-  const backwards = async (forwards: Marking): Promise<Marking | undefined> =>
-    allowsAnyStart ||
-    forwards.status === 'open' ||
-    forwards.isBackwards ||
-    hasFault(forwards, 'claim.start')
-      ? markReversedChain(attempt, task, reading)
-      : undefined;
-  const mark = (): Promise<Marking> => markChain(attempt, task, reading);
-  return markUnderConventions({ mark, others: [{ mark: backwards }] }, task);
+  if ('questions' in part) return markFormAnswer(attempt, part, reading, statedFirst);
+  return markEachSize(part, (sized) => markChainAnswer(attempt, sized, reading, statedFirst));
 }
 
 /**
- * Saves a second check where it cannot do better: a written `first=` overrides every reading, and a
- * link with p0 cannot be read from 1, which leaves the answer without points unless it is strict.
+ * Marks a chain as it is written. Unless it is right, it is marked again with other numbers for its
+ * processes, and then for its rounds. Each of these readings may run in either direction.
+ */
+async function markChainAnswer(
+  attempt: Attempt,
+  part: ChainPart,
+  reading: Reading,
+  statedFirst: number | undefined,
+): Promise<Marking> {
+  const asWritten = await markInEitherDirection(attempt, part, reading);
+
+  const conventions = [
+    ...numberingConventions(attempt, part, reading, statedFirst),
+    ...roundConventions(attempt, part, (corrected) =>
+      markCorrectedChain(corrected, part, reading, statedFirst),
+    ),
+  ];
+  return tryOtherConventions(asWritten, conventions, part);
+}
+
+/** Marks a chain whose rounds were corrected, under each numbering. Its notes are discarded. */
+async function markCorrectedChain(
+  corrected: Attempt,
+  part: ChainPart,
+  { isStrict, first }: Reading,
+  statedFirst: number | undefined,
+): Promise<Marking> {
+  const reading = new Reading(isStrict, first);
+  const marking = await markInEitherDirection(corrected, part, reading);
+
+  const conventions = numberingConventions(corrected, part, reading, statedFirst);
+  return tryOtherConventions(marking, conventions, part);
+}
+
+/** Returns a convention for each other numbering of the processes that the chain's text allows. */
+function numberingConventions(
+  attempt: Attempt,
+  askedPart: ChainPart,
+  { isStrict, first: assumedFirst }: Reading,
+  statedFirst: number | undefined,
+): readonly OtherConvention[] {
+  return otherNumberings(askedPart, assumedFirst, statedFirst).map(({ part, first, doubt }) => ({
+    doubt,
+    mark: async () => {
+      const isPossible = first === assumedFirst || mayCountFrom(first, attempt.text, isStrict);
+      if (!isPossible) return undefined;
+      return markInEitherDirection(attempt, part, new Reading(isStrict, first));
+    },
+  }));
+}
+
+/** A way to number the processes in a chain and in its part. */
+interface Numbering {
+  /** The part, whose `from` and `to` may count from p1. */
+  readonly part: ChainPart;
+  /** The number of the first process in the chain. */
+  readonly first: number;
+  /** What to tell the instructor if the chain does better in this numbering. */
+  readonly doubt: string;
+}
+
+/** Lists the numberings other than the assumed one that the instructor has not ruled out. */
+function otherNumberings(
+  part: ChainPart,
+  assumedFirst: number,
+  statedFirst: number | undefined,
+): readonly Numbering[] {
+  const otherFirsts = statedFirst === assumedFirst ? [] : [1 - assumedFirst];
+  const numberings = otherFirsts.map((first) => ({ part, first, doubt: chainDoubt(first) }));
+
+  // If chains count from p1, the instructor may have written the part's ends that way too.
+  if (assumedFirst === 1 && part.endsFromOne) {
+    const renumbered = withRequirements(part, part.endsFromOne);
+    for (const first of [assumedFirst, ...otherFirsts])
+      numberings.push({ part: renumbered, first, doubt: ENDS_DOUBT });
+  }
+  return numberings;
+}
+
+/**
+ * Marks a chain from the part's `from` to its `to`, and with these ends swapped if that may do
+ * better. Because ~ is symmetric, a chain from 100 to 000 solves a part from 000 to 100.
+ */
+async function markInEitherDirection(
+  attempt: Attempt,
+  part: ChainPart,
+  reading: Reading,
+): Promise<Marking> {
+  const { from, to, executions, lastMessages } = part.requirements;
+  const forwards = await markBetweenEnds(attempt, part, reading);
+
+  // An exercise that asks for the next execution does have a direction.
+  const canSwapEnds = (from ?? to) !== undefined && !lastMessages;
+  const hasOtherEnds =
+    forwards.isBackwards || hasFault(forwards, from ? 'claim.start' : 'claim.end');
+  const mayRunBackwards = hasOtherEnds || forwards.status === 'open';
+  if (!canSwapEnds || !mayRunBackwards) return forwards;
+
+  const swapped = { from: to, to: from, executions: executions?.toReversed() };
+  const backwards = await markBetweenEnds(attempt, withRequirements(part, swapped), reading);
+
+  // If both directions earn the same, the feedback is for the one in which the start is right.
+  const startsAtEnd = hasOtherEnds && to !== undefined && !startsElsewhere(backwards);
+  return startsAtEnd
+    ? betterMarking(backwards, forwards, part)
+    : betterMarking(forwards, backwards, part);
+}
+
+/**
+ * Marks a chain with the part's `from` and `to` in their places. A proof of the bound may still run
+ * from 111 to 000.
+ */
+async function markBetweenEnds(
+  attempt: Attempt,
+  part: ChainPart,
+  reading: Reading,
+): Promise<Marking> {
+  const forwards = await markChain(attempt, part, reading);
+  if (forwards.status === 'right') return forwards;
+
+  // Unless the model has a problem, a chain that runs backwards is rejected for its start.
+  const allowsAnyStart = part.requirements.model?.problem !== undefined;
+  const mayRunBackwards =
+    allowsAnyStart ||
+    forwards.status === 'open' ||
+    forwards.isBackwards ||
+    hasFault(forwards, 'claim.start');
+  if (!mayRunBackwards) return forwards;
+
+  const backwards = await markReversedChain(attempt, part, reading);
+  return backwards ? betterMarking(forwards, backwards, part) : forwards;
+}
+
+function withRequirements(part: ChainPart, changes: ChainPart['requirements']): ChainPart {
+  return { ...part, requirements: { ...part.requirements, ...changes } };
+}
+
+/**
+ * Whether a chain may do better if its processes count from `first`. A written `first=` overrides
+ * every reading, and a link with p0 cannot be read from 1, which leaves the answer without points
+ * unless it is strict.
  */
 function mayCountFrom(first: number, text: string, isStrict: boolean): boolean {
   if (/^n=[^#%\n]*\bfirst=/m.test(text)) return false;
@@ -126,7 +172,7 @@ function mayCountFrom(first: number, text: string, isStrict: boolean): boolean {
 }
 
 function chainDoubt(first: number): string {
-  const options = (it: number): string => `--first ${it} --first-process ${it}`;
+  const options = (number: number): string => `--first ${number} --first-process ${number}`;
   return (
     `the chain states no numbering, and does better if the processes start at p${first}; grade ` +
     `with ${options(first)} if they do, or with ${options(1 - first)} if they do not`
@@ -138,22 +184,29 @@ const ENDS_DOUBT =
   '"first": 1 to the assignment, and write both in that numbering';
 
 /**
+ * Marks a form in the numbering that the instructor or the form's code gives, or else in both.
+ *
  * Up to version 1.3, `--first 1` applied only to chains. So under that option a form may have
  * either numbering, and one without a code is right if it is right when counted from 0.
  */
-function formConventions(
+async function markFormAnswer(
   { text }: Attempt,
   part: FormPart,
   reading: Reading,
   statedFirst: number | undefined,
-): Conventions {
-  const markFrom = (first: number) => async () => markForm(text, { ...part, first }, reading);
-  if (statedFirst !== undefined) return { mark: markFrom(statedFirst), others: [] };
+): Promise<Marking> {
+  const markFrom = (first: number): Marking => markForm(text, { ...part, first }, reading);
+  if (statedFirst !== undefined) return markFrom(statedFirst);
+
   const code = codeIn(text, part, reading);
-  if (code !== undefined)
-    return { mark: markFrom(code === part.codes[0] ? 0 : reading.first), others: [] };
-  const fromOne = { mark: markFrom(1), doubt: FORM_DOUBT, isAsLikely: reading.first === 1 };
-  return { mark: markFrom(0), others: [fromOne] };
+  if (code !== undefined) return markFrom(code === part.codes[0] ? 0 : reading.first);
+
+  const fromOne: OtherConvention = {
+    mark: async () => markFrom(1),
+    doubt: FORM_DOUBT,
+    isAsLikely: reading.first === 1,
+  };
+  return tryOtherConventions(markFrom(0), [fromOne], part);
 }
 
 const FORM_DOUBT =

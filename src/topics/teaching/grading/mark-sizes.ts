@@ -8,7 +8,7 @@ import { type Marking, NO_CREDIT } from './grade.js';
  */
 export async function markEachSize(
   part: ChainPart,
-  mark: (task: ChainPart) => Promise<Marking>,
+  mark: (sized: ChainPart) => Promise<Marking>,
 ): Promise<Marking> {
   const { sizes, isPartial } = part;
   if (sizes === undefined) {
@@ -17,14 +17,14 @@ export async function markEachSize(
   }
   const range = `for each n from ${sizeOf(part)} to ${sizeOf(sizes.at(-1)!)}`;
   let content: Marking['content'];
-  for (const [i, task] of sizes.entries()) {
-    const marking = await mark(task);
+  for (const [i, sized] of sizes.entries()) {
+    const marking = await mark(sized);
     if (marking.status !== 'right') {
       // The valid links for one size do not say how much of a general proof is right.
       const status = isPartial ? 'open' : marking.status;
       const lacksOnlyWitnesses =
         marking.lacksOnlyWitnesses === true && (await areAllValid(sizes.slice(i + 1), mark));
-      const named = withSizeNamed(marking, task, range);
+      const named = withSizeNamed(marking, sized, range);
       return { ...named, status, lacksOnlyWitnesses, isResized: false, ...NO_CREDIT };
     }
     content = marking.content;
@@ -32,13 +32,13 @@ export async function markEachSize(
   return { status: 'right', faults: () => [], proven: [`a valid chain ${range}.`], content };
 }
 
-/** Whether an answer solves each of these tasks, apart from naming its witnesses. */
+/** Whether an answer solves a part for each of these sizes, apart from naming its witnesses. */
 async function areAllValid(
-  tasks: readonly ChainPart[],
-  mark: (task: ChainPart) => Promise<Marking>,
+  sizes: readonly ChainPart[],
+  mark: (sized: ChainPart) => Promise<Marking>,
 ): Promise<boolean> {
-  for (const task of tasks) {
-    const { status, lacksOnlyWitnesses } = await mark(task);
+  for (const sized of sizes) {
+    const { status, lacksOnlyWitnesses } = await mark(sized);
     if (status !== 'right' && !lacksOnlyWitnesses) return false;
   }
   return true;
@@ -50,12 +50,12 @@ export function namingSize(diagnostic: Diagnostic, n: number): Diagnostic {
 }
 
 /** Says for which n each error occurs, or why that n is required if the chain is for another. */
-function withSizeNamed(marking: Marking, task: ChainPart, range?: string): Marking {
+function withSizeNamed(marking: Marking, part: ChainPart, range?: string): Marking {
   const reason = range && marking.hasWrongSize ? `, because the proof must hold ${range}` : '';
   const named = (fault: Diagnostic): Diagnostic =>
     fault.code === 'claim.model'
       ? { ...fault, message: fault.message + reason }
-      : namingSize(fault, sizeOf(task));
+      : namingSize(fault, sizeOf(part));
   return { ...marking, faults: (hints) => marking.faults(hints).map(named) };
 }
 

@@ -100,7 +100,7 @@ function chainPartOf(
   path: Path,
 ): ChainPart | Invalid {
   const withSize = (n: number): ChainPart | Invalid =>
-    chainTaskOf({ ...data, model: { ...data.model, n } }, first, json, path);
+    sizedPartOf({ ...data, model: { ...data.model, n } }, first, json, path);
   if (typeof data.model.n === 'number') return withSize(data.model.n);
   const at = (): Position => json.at([...path, 'model', 'n']);
   const range = parseSizeRange(data.model.n);
@@ -110,11 +110,11 @@ function chainPartOf(
   if (fault) return invalid('format.schema', at(), fault);
   const sizes: ChainPart[] = [];
   for (const n of sizesIn(range)) {
-    const task = withSize(n);
-    if ('kind' in task) return toInvalid(namingSize(task.diagnostic, n));
-    const impossible = whyImpossible(task, { ...data.model, n });
+    const part = withSize(n);
+    if ('kind' in part) return toInvalid(namingSize(part.diagnostic, n));
+    const impossible = whyImpossible(part, { ...data.model, n });
     if (impossible) return invalid('format.schema', at(), impossible, 'narrow the range');
-    sizes.push(task);
+    sizes.push(part);
   }
   return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
 }
@@ -138,7 +138,7 @@ function whyImpossible({ requirements }: ChainPart, model: Model): string | unde
   return isBound && (claim === 'bound' || (from && to)) ? notProvable(model)?.message : undefined;
 }
 
-function chainTaskOf(
+function sizedPartOf(
   data: PartData & { readonly model: Model },
   first: number | undefined,
   json: Located,
