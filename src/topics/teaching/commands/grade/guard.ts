@@ -8,6 +8,7 @@ import {
   unwritable,
 } from '../../../../commands/framework/host/files.js';
 import { bytesOf } from '../../../../support/input/bytes.js';
+import { backUp, copyWithRecord } from '../backup.js';
 import { bytesToReplace } from '../regular-files.js';
 
 /** A file that `grade` writes. */
@@ -20,15 +21,32 @@ export interface GuardedOutput {
   readonly original?: Uint8Array;
   /** Whether its folder is handed out to students, and so must not get any copies. */
   readonly isHandedOut?: boolean;
-  /** Is called before the file is replaced, if no copy of it could be made. It may throw. */
-  readonly onCopyFailure: () => Promise<unknown>;
 }
+
+/** What happens before a file is replaced, if its hidden copy cannot be made. */
+export type CopyFallback =
+  /** The file `of` gets a visible backup, with its record. If that fails too, the write fails. */
+  | { readonly kind: 'backup'; readonly of: string }
+  /** The file is replaced all the same. */
+  | { readonly kind: 'overwrite' };
+
+/** What a write has kept of the file that it replaced. */
+export type KeptCopy =
+  /** The file was missing, empty or unchanged, or is not a regular file. */
+  | { readonly kind: 'unneeded' }
+  /** There is a copy in `BACKUP_FOLDER`. */
+  | { readonly kind: 'hidden' }
+  /** The hidden copy failed, and the fallback has made the visible backup at `path`. */
+  | { readonly kind: 'backup'; readonly path: string }
+  /** The hidden copy failed, and the fallback has copied nothing. */
+  | { readonly kind: 'failed' };
 
 export const BACKUP_FOLDER = '.sameview-backups';
 
 /**
- * Writes all the files of one run of `grade`, and replaces none without a copy. It never asks who
- * wrote a file, because even a table that `grade` wrote may be the only place that has an edit.
+ * Writes all the files of one run of `grade`, and makes every copy of the files that they replace
+ * (see "Backups" in ../../README.md). It never asks who wrote a file, because even a table that
+ * `grade` wrote may be the only place that has an edit.
  */
 export class Guard {
   /** This run's folder of copies, by the folder that contains `BACKUP_FOLDER`. */
@@ -42,31 +60,53 @@ export class Guard {
   ) {}
 
   /**
+   * Makes a visible backup that the plan has asked for, of a table and its record.
+   * @throws CommandError
+   */
+  makePlannedBackup(path: string, backup: string): Promise<void> {
+    return copyWithRecord(this.files, path, backup);
+  }
+
+  /**
    * Writes a file, after copying its previous contents if they differ.
    * @throws CommandError
    */
-  async write(output: GuardedOutput): Promise<void> {
+  async write(output: GuardedOutput, fallback: CopyFallback): Promise<KeptCopy> {
     const { path, content, like, original } = output;
     const bytes = typeof content === 'string' ? bytesOf(content) : content;
 
-    try {
-      const previous = await bytesToReplace(this.files, path);
-      if (previous !== undefined && previous.length > 0 && !isSameBytes(previous, bytes)) {
-        await this.#keepCopy(output, previous);
-      }
-    } catch (error) {
-      if (!(error instanceof CommandError)) {
-        throw error;
-      }
-      await output.onCopyFailure();
-    }
+    const hidden = await this.#tryHiddenCopy(output, bytes);
+    const kept = hidden.kind === 'failed' ? await this.#fallBack(fallback) : hidden;
 
     await (original === undefined
       ? this.files.write(path, (sink) => sink.write(bytes), { like })
       : this.files.replace(path, original, bytes));
+    return kept;
   }
 
-  async #keepCopy(output: GuardedOutput, bytes: Uint8Array): Promise<void> {
+  /** Copies a file to `BACKUP_FOLDER`, if replacing it with `bytes` would lose anything. */
+  async #tryHiddenCopy(output: GuardedOutput, bytes: Uint8Array): Promise<KeptCopy> {
+    try {
+      const previous = await bytesToReplace(this.files, output.path);
+      if (previous === undefined || previous.length === 0 || isSameBytes(previous, bytes)) {
+        return { kind: 'unneeded' };
+      }
+      await this.#writeHiddenCopy(output, previous);
+      return { kind: 'hidden' };
+    } catch (error) {
+      if (!(error instanceof CommandError)) {
+        throw error;
+      }
+      return { kind: 'failed' };
+    }
+  }
+
+  async #fallBack(fallback: CopyFallback): Promise<KeptCopy> {
+    const path = fallback.kind === 'backup' ? await backUp(this.files, fallback.of) : undefined;
+    return path === undefined ? { kind: 'failed' } : { kind: 'backup', path };
+  }
+
+  async #writeHiddenCopy(output: GuardedOutput, bytes: Uint8Array): Promise<void> {
     const { files } = this;
     const home = this.#homeOf(output);
 

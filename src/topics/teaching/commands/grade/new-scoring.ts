@@ -9,7 +9,6 @@ import { type AssignmentFile, isExerciseEntry } from '../../tasks/assignment-dat
 import { type Scoring, withScoring } from '../../tasks/scoring.js';
 import { isNamedPart } from '../../tasks/task-list.js';
 import { assignmentOf } from '../assignment-file.js';
-import { backUp } from '../backup.js';
 import { bytesAt } from '../regular-files.js';
 import { BACKUP_FOLDER, type Guard } from './guard.js';
 
@@ -78,15 +77,15 @@ export async function saveScoring(
   guard: Guard,
   { path, original, edited, flags }: PlannedScoring,
 ): Promise<string> {
-  let backup: string | undefined;
-  const onCopyFailure = async (): Promise<void> => {
-    backup = await backUp(files, path);
-  };
-
   try {
     if (original === undefined) throw unwritable(path, 'it is not a regular file');
-    await guard.write({ path, content: edited, original, onCopyFailure });
-    return `Saved ${flags} in ${path}. The previous file is in ${backup ?? BACKUP_FOLDER}.`;
+    const copy = await guard.write(
+      { path, content: edited, original },
+      { kind: 'backup', of: path },
+    );
+
+    const place = copy.kind === 'backup' ? copy.path : BACKUP_FOLDER;
+    return `Saved ${flags} in ${path}. The previous file is in ${place}.`;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const reason = error.diagnostic.message;
