@@ -26,7 +26,7 @@ interface LooseAttempts {
  * Grades a part in three steps: it chooses the attempt that counts, marks it, and leaves a wrong
  * answer open if the intended one may be elsewhere.
  */
-export async function gradeOf(
+export async function gradeAttempts(
   attempts: readonly Attempt[],
   { unmatched, fragments }: LooseAttempts,
   part: TextPart,
@@ -38,7 +38,7 @@ export async function gradeOf(
   if (chosen.fault) return unreadableGrade(part, chosen);
 
   const reading = task.reading();
-  const asRead = await markingOf(chosen, part, reading, task);
+  const asRead = await markOrFindOtherPart(chosen, part, reading, task);
 
   const marking = reviewIfLineSkipped(asRead, chosen, fragments, part);
   if (marking.status === 'wrong') {
@@ -85,7 +85,7 @@ function preferredAttempts(attempts: readonly Attempt[]): readonly Attempt[] {
 }
 
 /** Checks one attempt against a part. A chain that solves another part instead is left open. */
-async function markingOf(
+async function markOrFindOtherPart(
   attempt: Attempt,
   part: TextPart,
   reading: Reading,
@@ -172,7 +172,7 @@ async function alternativesOf(
   for (const attempt of attempts) {
     if (attempt === wrong || isNewer(wrong, attempt)) continue;
     const mayBeRight = attempt.isAnswer
-      ? (await markingOf(attempt, part, task.reading(), task)).status !== 'wrong'
+      ? (await markOrFindOtherPart(attempt, part, task.reading(), task)).status !== 'wrong'
       : hasNotation(attempt.text);
     if (attempt.fault || mayBeRight) alternatives.push(attempt);
   }

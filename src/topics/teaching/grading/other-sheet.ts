@@ -9,19 +9,19 @@ export function isForOtherSheet(grade: Grade): boolean {
 }
 
 /**
- * Leaves each wrong answer open if it fits the same exercise on one of the `otherSheets`.
+ * Leaves each wrong answer open if it fits the same exercise on one of the `otherEditions`.
  * @param variant the index of the student's variant
  */
-export async function reviewOtherSheets(
+export async function reviewOtherEditions(
   grades: readonly Grade[],
-  { otherSheets = [] }: Assignment,
+  { otherEditions = [] }: Assignment,
   variant: number,
   gradeAgainst: GradeAgainst,
 ): Promise<readonly Grade[]> {
   if (grades.every((it) => it.status === 'right')) return grades;
 
   const fits: { readonly message: string; readonly answers: readonly Grade[] }[] = [];
-  for (const { message, variants } of otherSheets) {
+  for (const { message, variants } of otherEditions) {
     const parts = (await variants())[variant] ?? [];
     fits.push({ message, answers: await fittingAnswers(grades, parts, gradeAgainst) });
   }

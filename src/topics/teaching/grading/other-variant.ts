@@ -48,7 +48,8 @@ export class VariantFinder {
 
     // Two exercises can start alike, so one that seems to be the student's own may not be.
     const isDoubtful = misses > 1 ? isSheetAnswer : missesExercise;
-    const reviewed = (grade: Grade): Grade => (isDoubtful(grade) ? leftOpen(grade) : grade);
+    const reviewed = (grade: Grade): Grade =>
+      isDoubtful(grade) ? withCreditProposed(grade) : grade;
     const half = grades.filter(isSheetAnswer).length / 2;
     const openings = grades.filter(({ opening }) => opening).length;
     for (const index of this.#candidates(grades, openings / 2).slice(0, MAX_CANDIDATES)) {
@@ -112,7 +113,7 @@ function openingsOf(part: Part): readonly string[] {
 }
 
 /** Leaves a wrong answer open. Its partial credit becomes a proposal. */
-export function leftOpen(grade: Grade): Grade {
+export function withCreditProposed(grade: Grade): Grade {
   if (grade.status !== 'wrong') return grade;
   return {
     ...grade,

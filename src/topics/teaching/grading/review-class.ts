@@ -3,7 +3,7 @@
 import { list } from '../../../support/text/list.js';
 import { type Grade, hasFault, simpleMarking } from './grade.js';
 import { type Gradebook, labelOf, withGradeWarnings } from './gradebook.js';
-import { leftOpen, missesExercise, variantNames } from './other-variant.js';
+import { missesExercise, variantNames, withCreditProposed } from './other-variant.js';
 
 /** Leaves the grades open that may be due to the instructor's options, and says what to check. */
 export function reviewClass(book: Gradebook): Gradebook {
@@ -12,7 +12,7 @@ export function reviewClass(book: Gradebook): Gradebook {
   const review = (grade: Grade): Grade => {
     const name = grade.part?.name ?? '';
     if (unanswered.includes(name)) return asPossiblyNotAsked(grade, name);
-    return missed.includes(name) && grade.file ? leftOpen(grade) : grade;
+    return missed.includes(name) && grade.file ? withCreditProposed(grade) : grade;
   };
   // A student who submitted nothing has no points, whatever the worksheet was.
   const students = book.students.map((student) =>

@@ -44,11 +44,11 @@ function withDoubts(
   { title, mayBeShorter, mayLackForms, alternatives }: SheetDoubts,
   generate: (tasks: TaskList) => Promise<Assignment>,
 ): Assignment {
-  const otherSheets = alternatives.map(({ list, message }) => ({
+  const otherEditions = alternatives.map(({ list, message }) => ({
     message,
     variants: once(async () => (await generate(list)).variants),
   }));
-  const assignment = { ...generated, title, heading: generated.title, mayBeShorter, otherSheets };
+  const assignment = { ...generated, title, heading: generated.title, mayBeShorter, otherEditions };
 
   // The worksheets without forms had no variants either.
   const mayBeOnPaper = mayLackForms && generated.variants.length === 1;

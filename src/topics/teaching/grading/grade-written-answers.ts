@@ -5,7 +5,7 @@ import type { NamedFile } from '../submissions/submission.js';
 import type { TextPart } from './assignment.js';
 import { missingGrade, strayFileGrade } from './file-grades.js';
 import { fixedFaults, type Grade, timedGrade } from './grade.js';
-import { gradeOf } from './grade-attempts.js';
+import { gradeAttempts } from './grade-attempts.js';
 import { type GroupedAttempts, matchAttempts } from './match-attempts.js';
 import type { StudentTask } from './student-task.js';
 
@@ -25,7 +25,7 @@ export interface WrittenGrades {
 }
 
 /** Reads a student's files, matches the attempts in them to parts, and grades every part. */
-export async function gradeStudent(
+export async function gradeWrittenAnswers(
   files: readonly NamedFile[],
   task: StudentTask,
 ): Promise<WrittenGrades> {
@@ -64,7 +64,7 @@ async function gradeAnsweredParts(
     if (attempts.length > 0)
       answered.set(
         part,
-        await timedGrade(() => gradeOf(attempts, { unmatched, fragments }, part, task)),
+        await timedGrade(() => gradeAttempts(attempts, { unmatched, fragments }, part, task)),
       );
   }
   return answered;
