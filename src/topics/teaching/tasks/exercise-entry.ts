@@ -13,6 +13,7 @@ import {
   SHEET_LIMITS,
 } from '../exercise-types.js';
 import { MAX_BIVALENT_PROCESSES } from '../exercises/bivalent.js';
+import { GENERATOR_DEFAULTS } from './generator.js';
 import type { SheetTask } from './task-list.js';
 import type { SheetSettings } from './task-list-of.js';
 
@@ -77,7 +78,7 @@ export function entryTask(
 ): SheetTask | Diagnostic {
   const { exercise: type, points = 1, text } = entry;
   const model = entryModel(ownSizeOf(entry), shared);
-  const fault = sizeFault(entry, model, shared.strategy ?? 'textbook');
+  const fault = sizeFault(entry, model, shared.strategy ?? GENERATOR_DEFAULTS.strategy);
   if (fault) {
     return entry.model ? { ...fault, message: `exercise ${index + 1}: ${fault.message}` } : fault;
   }

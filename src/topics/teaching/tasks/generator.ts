@@ -28,10 +28,17 @@ interface RandomStreams {
   variant(variant: number, index: number): Random;
 }
 
+/** The settings that apply if neither an option nor the assignment file gives others. */
+export const GENERATOR_DEFAULTS: Pick<GeneratorSettings, 'strategy' | 'difficulty'> = {
+  strategy: 'textbook',
+  difficulty: 'medium',
+};
+
 /** Resolves the seed and the salt into random streams, and the edition into rules. */
 export function generatorOf(settings: SheetFields): GeneratorSettings {
   const { seed = 0, salt, edition = DEFAULT_EDITION } = settings;
-  const { strategy = 'textbook', difficulty = 'medium' } = settings;
+  const { strategy = GENERATOR_DEFAULTS.strategy, difficulty = GENERATOR_DEFAULTS.difficulty } =
+    settings;
 
   const secret = saltedSeed(seed, salt);
   const streams: RandomStreams = {

@@ -78,7 +78,7 @@ const VERSION_1_FIELDS = {
 /** The options that become entries of `parts`. */
 export const EXERCISE_OPTIONS: readonly string[] = Object.keys(VERSION_1_FIELDS);
 export const FIXED_OPTIONS: readonly string[] = [...Object.keys(FIXED_FIELDS), ...EXERCISE_OPTIONS];
-export const SAVED_OPTIONS: readonly string[] = Object.keys(ALL_FIELDS);
+export const SAVED_OPTIONS = Object.keys(ALL_FIELDS) as readonly (keyof SavedSheet)[];
 
 export const savedSheetSchema = {
   type: 'object',

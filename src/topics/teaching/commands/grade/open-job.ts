@@ -32,26 +32,28 @@ interface GradedTasks {
 export async function openJob(
   context: Context,
   sheet: string,
-  typed: GradeOptions & AssignmentOptions,
+  options: GradeOptions & AssignmentOptions,
 ): Promise<GradingJob> {
   const isSeed = /^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet));
-  const tasks = isSeed ? seedTasks(Number(sheet), typed) : await fileTasks(context, sheet, typed);
+  const tasks = isSeed
+    ? seedTasks(Number(sheet), options)
+    : await fileTasks(context, sheet, options);
 
   const { students, language } = tasks.list;
-  return { ...tasks, sheet, options: { ...typed, ...students, language } };
+  return { ...tasks, sheet, options: { ...options, ...students, language } };
 }
 
 async function fileTasks(
   context: Context,
   path: string,
-  typed: GradeOptions & AssignmentOptions,
+  options: GradeOptions & AssignmentOptions,
 ): Promise<GradedTasks> {
-  const { partial, points, ...others } = typed;
+  const { partial, points, ...others } = options;
   const saved = await readAssignmentFile(context, path);
   const { file, scoring, note } = await rescore(context, path, saved, {
     partial,
     points,
-    single: typed.single,
+    single: options.single,
   });
   return { list: savedTaskList(context, path, file, others), scoring, note };
 }

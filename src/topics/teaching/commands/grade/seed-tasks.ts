@@ -25,13 +25,13 @@ export interface SheetDoubts {
 /** @throws CommandError */
 export function seedTasks(
   seed: number,
-  typed: GradeOptions & AssignmentOptions,
+  options: GradeOptions & AssignmentOptions,
 ): { readonly list: TaskList; readonly doubts: SheetDoubts } {
-  const { exercises, count, single, edition, points, partial } = typed;
-  const list = typedTaskList({ ...typed, seed });
+  const { exercises, count, single, edition, points, partial } = options;
+  const list = typedTaskList({ ...options, seed });
 
   const alternatives = otherEditions(list).map((other) => ({
-    list: typedTaskList({ ...typed, seed, edition: other }),
+    list: typedTaskList({ ...options, seed, edition: other }),
     message:
       `the answer fits edition ${other} of this worksheet; if that is the one that was handed ` +
       `out, grade with --edition ${other}`,

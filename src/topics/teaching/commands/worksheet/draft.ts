@@ -1,7 +1,8 @@
 import type { Files, ResultFile } from '../../../../commands/framework/host/files.js';
 import type { AssignmentData, AssignmentFile } from '../../tasks/assignment-data.js';
+import { GENERATOR_DEFAULTS } from '../../tasks/generator.js';
 import { mergeEntries } from '../../tasks/merge-entries.js';
-import { SAVED_OPTIONS, type SavedSheet } from '../../tasks/saved-sheet.js';
+import { SAVED_OPTIONS, type SavedSheet, type SheetFields } from '../../tasks/saved-sheet.js';
 import type { TaskList } from '../../tasks/task-list.js';
 import { taskListOf } from '../../tasks/task-list-of.js';
 import { assignmentIn, assignmentOf, relativeTo } from '../assignment-file.js';
@@ -29,7 +30,7 @@ const HEADER = { $schema: undefined, format: 'sameview/assignment', version: 2, 
  */
 export async function draftAssignment(
   files: Files,
-  typed: AssignmentOptions,
+  requested: AssignmentOptions,
   path: string,
   savedRosterPath: string | undefined,
 ): Promise<{ readonly list: TaskList; readonly draft: AssignmentDraft }> {
@@ -37,10 +38,10 @@ export async function draftAssignment(
   const bytes = await target.read();
   const earlier = bytes?.length ? await assignmentIn([bytes], target.path) : undefined;
 
-  const options = withEarlierSettings(typed, earlier);
+  const options = withEarlierSettings(requested, earlier);
   const typedList = typedTaskList(options);
   const roster = options.roster && savedRosterPath && relativeTo(target.path, savedRosterPath);
-  const keepsPoints = typed.points === undefined;
+  const keepsPoints = requested.points === undefined;
   const data: AssignmentData = {
     ...HEADER,
     ...earlier?.fields,
@@ -59,28 +60,34 @@ export async function draftAssignment(
 
 /** A rerun keeps the secrets, and the title and partial credit unless it is given others. */
 function withEarlierSettings(
-  typed: AssignmentOptions,
+  requested: AssignmentOptions,
   earlier: AssignmentFile | undefined,
 ): AssignmentOptions {
   const { worksheet, title } = earlier?.fields ?? {};
-  const isPartial = typed.partial ?? worksheet?.partial;
+  const isPartial = requested.partial ?? worksheet?.partial;
   return {
-    ...withSecrets(typed, worksheet),
-    title: typed.title ?? title,
+    ...withSecrets(requested, worksheet),
+    title: requested.title ?? title,
     partial: isPartial || undefined,
   };
 }
 
-/** The defaults are saved too, so that a later release may change them. */
+/**
+ * Returns the field `worksheet` for these options. The defaults are saved too, so that a later
+ * release may change them.
+ */
 function savedSheetOf(options: AssignmentOptions, roster: string | undefined): SavedSheet {
-  const all: Readonly<Record<string, unknown>> = {
-    strategy: 'textbook',
-    difficulty: 'medium',
+  const settings: SheetFields = {
+    ...GENERATOR_DEFAULTS,
     // Otherwise, a roster that is passed to `grade` would imply a variant for each student.
     variants: roster === undefined ? 1 : undefined,
     ...options,
     roster,
   };
-  const saved: object = Object.fromEntries(SAVED_OPTIONS.map((option) => [option, all[option]]));
+
+  const saved: SheetFields = Object.fromEntries(
+    SAVED_OPTIONS.map((option) => [option, settings[option]]),
+  );
+  // `withSecrets` has set the seed and the edition, and -n and -f have defaults.
   return saved as SavedSheet;
 }
