@@ -33,14 +33,15 @@ async function markChainAnswer(
   reading: Reading,
   statedFirst: number | undefined,
 ): Promise<Marking> {
-  const asWritten = await markInEitherDirection(attempt, part, reading);
-
+  // This comes first, because it needs the numbering that is assumed before the chain is read.
   const conventions = [
     ...numberingConventions(attempt, part, reading, statedFirst),
     ...roundConventions(attempt, part, (corrected) =>
       markCorrectedChain(corrected, part, reading, statedFirst),
     ),
   ];
+
+  const asWritten = await markInEitherDirection(attempt, part, reading);
   return tryOtherConventions(asWritten, conventions, part);
 }
 
@@ -52,9 +53,9 @@ async function markCorrectedChain(
   statedFirst: number | undefined,
 ): Promise<Marking> {
   const reading = new Reading(isStrict, first);
-  const marking = await markInEitherDirection(corrected, part, reading);
-
   const conventions = numberingConventions(corrected, part, reading, statedFirst);
+
+  const marking = await markInEitherDirection(corrected, part, reading);
   return tryOtherConventions(marking, conventions, part);
 }
 

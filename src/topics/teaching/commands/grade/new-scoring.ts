@@ -1,7 +1,7 @@
 /* `--partial`, `--no-partial` and `--points` are edits to the assignment file. */
 
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
-import type { Context, System } from '../../../../commands/framework/host/context.js';
+import type { Context } from '../../../../commands/framework/host/context.js';
 import { unwritable } from '../../../../commands/framework/host/files.js';
 import { jsonDocument } from '../../../../support/text/json.js';
 import { list } from '../../../../support/text/list.js';
@@ -73,7 +73,6 @@ function unaffectedNote({ entries, tasks }: AssignmentFile, flags: string): stri
  * fails, as it does in a course's read-only folder.
  */
 export async function saveScoring(
-  { files }: System,
   guard: Guard,
   { path, original, edited, flags }: PlannedScoring,
 ): Promise<string> {
