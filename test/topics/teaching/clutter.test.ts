@@ -18,7 +18,7 @@ const ASSIGNMENT = {
   identity: 'Flooding',
   hints: 'few',
   texts: en,
-  parts: [{ name: 'flood', points: POINTS, tests: [] }],
+  parts: [{ kind: 'algorithm', name: 'flood', points: POINTS, tests: [] }],
 } as const;
 
 const algorithm = (verdict: string) =>

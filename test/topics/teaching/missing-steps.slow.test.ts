@@ -38,9 +38,9 @@ function credit(model: Model, pieces: readonly Walk[], ends: object = { claim: '
       isLinked: views[i]!.some((it) => views[i - 1]?.includes(it)),
     }));
   });
-  const task = { name: 'a', points: 1, requirements: { model, ...ends } };
+  const part = { kind: 'chain' as const, name: 'a', points: 1, requirements: { model, ...ends } };
   const findings = { first: 0, completingEdit: undefined, lacksOnlyWitnesses: false };
-  const { share, proposedShare } = runToEnd(partialCredit(steps, model, task, findings));
+  const { share, proposedShare } = runToEnd(partialCredit(steps, model, part, findings));
   const score = (share ?? proposedShare)!;
   expect(score).toBeGreaterThanOrEqual(0);
   expect(score).toBeLessThan(1);

@@ -10,7 +10,13 @@ import {
 } from '../submissions/skipped-lines.js';
 import type { TextPart } from './assignment.js';
 import { duplicateGrade, namesOf, unreadableGrade } from './file-grades.js';
-import { fixedFaults, type Grade, type Marking, simpleMarking } from './grade.js';
+import {
+  fixedFaults,
+  type Grade,
+  isUnmetRequirement,
+  type Marking,
+  simpleMarking,
+} from './grade.js';
 import { markAnswer } from './mark-answer.js';
 import type { StudentTask } from './student-task.js';
 
@@ -93,14 +99,14 @@ async function markOrFindOtherPart(
 ): Promise<Marking> {
   const marking = await markAnswer(attempt, part, reading, task.statedFirst);
 
-  // A `claim.` code means that the chain is not the one asked for. `share` is partial credit.
-  const missesDemand = marking.isResized || marking.faults('few')[0]?.code.startsWith('claim.');
-  if (marking.status !== 'wrong' || !missesDemand || marking.share) return marking;
+  // `share` is partial credit, which shows that the chain was meant for this part.
+  const mayBeMisplaced = marking.status === 'wrong' && isOtherChain(marking) && !marking.share;
   // A proof for one size is an attempt at a range, even if another part asks for that size.
-  if ('sizes' in part) return marking;
+  const asksForRange = part.kind === 'chain' && part.sizes !== undefined;
+  if (!mayBeMisplaced || asksForRange) return marking;
 
   for (const other of task.parts) {
-    if (other === part || !('requirements' in other)) continue;
+    if (other === part || other.kind !== 'chain') continue;
     // Another numbering cannot make the answer right, so it is not tried.
     const assumed = task.reading();
     const { status, isResized } = await markAnswer(attempt, other, assumed, assumed.first);
@@ -108,6 +114,13 @@ async function markOrFindOtherPart(
       return simpleMarking('open', 'submission.other-part', `this is an answer to ${other.name}`);
   }
   return marking;
+}
+
+/** Whether a chain is for another n, or its first fault is that it misses a requirement. */
+function isOtherChain({ isResized, faults }: Marking): boolean {
+  if (isResized) return true;
+  const [firstFault] = faults('few');
+  return firstFault !== undefined && isUnmetRequirement(firstFault.code);
 }
 
 /** Leaves a wrong answer open if a line that was skipped may belong to it. */

@@ -11,9 +11,9 @@ import type { StudentTask } from './student-task.js';
 
 /*
  * Grades one student's written answers. A part is one exercise of the assignment, and is answered
- * with a chain (if it has `requirements`) or with short answers (if it has `questions`). An attempt
- * is a file, or a section of one, that may answer a part. If it is unclear what the student meant,
- * the grade gets the status `open`, which means that the instructor must review it.
+ * with a chain or with a form of short answers. An attempt is a file, or a section of one, that may
+ * answer a part. If it is unclear what the student meant, the grade gets the status `open`, which
+ * means that the instructor must review it.
  */
 
 /** The grades for one student's written answers. */

@@ -19,7 +19,7 @@ export function markAnswer(
   reading: Reading,
   statedFirst: number | undefined,
 ): Promise<Marking> {
-  if ('questions' in part) return markFormAnswer(attempt, part, reading, statedFirst);
+  if (part.kind === 'form') return markFormAnswer(attempt, part, reading, statedFirst);
   return markEachSize(part, (sized) => markChainAnswer(attempt, sized, reading, statedFirst));
 }
 

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import type { ChainPart } from './assignment.js';
-import { type Marking, NO_CREDIT } from './grade.js';
+import { leaveOpen, type Marking } from './grade.js';
 
 /**
  * Marks an answer for each size of its part. It is right if it is right for all of them, and
@@ -15,17 +15,22 @@ export async function markEachSize(
     const marking = await mark(part);
     return marking.isResized ? withSizeNamed(marking, part) : marking;
   }
+
   const range = `for each n from ${sizeOf(part)} to ${sizeOf(sizes.at(-1)!)}`;
   let content: Marking['content'];
   for (const [i, sized] of sizes.entries()) {
     const marking = await mark(sized);
     if (marking.status !== 'right') {
-      // The valid links for one size do not say how much of a general proof is right.
-      const status = isPartial ? 'open' : marking.status;
       const lacksOnlyWitnesses =
         marking.lacksOnlyWitnesses === true && (await areAllValid(sizes.slice(i + 1), mark));
-      const named = withSizeNamed(marking, sized, range);
-      return { ...named, status, lacksOnlyWitnesses, isResized: false, ...NO_CREDIT };
+      const failed = {
+        ...withSizeNamed(marking, sized, range),
+        lacksOnlyWitnesses,
+        isResized: false,
+      };
+
+      // The valid links for one size do not say how much of a general proof is right.
+      return isPartial || failed.status === 'open' ? leaveOpen(failed) : failed;
     }
     content = marking.content;
   }

@@ -80,7 +80,7 @@ async function matchToPart(
 ): Promise<Pick<Attempt, 'part' | 'mayBeFragment' | 'mayAnswerAnyPart'>> {
   const markings = await Promise.all(
     parts.map((part) =>
-      'requirements' in part ? markAnswer(attempt, part, reading(), statedFirst) : undefined,
+      part.kind === 'chain' ? markAnswer(attempt, part, reading(), statedFirst) : undefined,
     ),
   );
 

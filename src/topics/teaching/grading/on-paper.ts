@@ -10,8 +10,8 @@ import type { Gradebook } from './gradebook.js';
 
 /** The assignment without its short answers. */
 export function onlyChains(assignment: Assignment): Assignment {
-  const parts = assignment.parts.filter((it) => !('questions' in it));
-  const others = assignment.parts.filter((it) => 'questions' in it).map((it) => it.name);
+  const parts = assignment.parts.filter((part) => part.kind !== 'form');
+  const others = assignment.parts.filter((part) => part.kind === 'form').map((part) => part.name);
   const warning =
     `Not graded: ${list(others)}. No answer forms were submitted, so short answers are ` +
     `assumed to be on paper. Use --edition 2 to grade them.`;
@@ -20,10 +20,10 @@ export function onlyChains(assignment: Assignment): Assignment {
 
 /** Marks an assignment that may be such a worksheet. Only the submissions can tell. */
 export function possiblyOnPaper(assignment: Assignment): Assignment {
-  const parts = assignment.parts.map((it) =>
-    'requirements' in it && it.requirements.links !== undefined
-      ? { ...it, mayLackMinimum: true }
-      : it,
+  const parts = assignment.parts.map((part) =>
+    part.kind === 'chain' && part.requirements.links !== undefined
+      ? { ...part, mayLackMinimum: true }
+      : part,
   );
   return { ...assignment, parts, variants: [parts], mayBeOnPaper: true };
 }
@@ -32,6 +32,7 @@ export function possiblyOnPaper(assignment: Assignment): Assignment {
 export function wasOnPaper({ assignment, students }: Gradebook): boolean {
   const { parts, mayBeOnPaper = false } = assignment;
   const isForm = (grade: Grade): boolean => grade.tally?.unit === 'lines';
-  const isMixed = parts.some((it) => 'requirements' in it) && parts.some((it) => 'questions' in it);
+  const isMixed =
+    parts.some((part) => part.kind === 'chain') && parts.some((part) => part.kind === 'form');
   return mayBeOnPaper && isMixed && !students.some(({ grades }) => grades.some(isForm));
 }

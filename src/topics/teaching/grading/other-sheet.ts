@@ -1,5 +1,5 @@
 import type { Assignment, Part } from './assignment.js';
-import { type Grade, hasFault, NO_CREDIT, simpleMarking, startsElsewhere } from './grade.js';
+import { type Grade, hasFault, leaveOpen, startsElsewhere } from './grade.js';
 
 /** Grades one student's files against the given parts, such as those of another variant. */
 export type GradeAgainst = (parts: readonly Part[]) => Promise<readonly Grade[]>;
@@ -31,7 +31,7 @@ export async function reviewOtherEditions(
   return grades.map((grade) => {
     const message = fits.find((it) => it.answers.includes(grade))?.message;
     if (message === undefined) return grade;
-    return { ...grade, ...simpleMarking('open', 'submission.other-sheet', message), ...NO_CREDIT };
+    return leaveOpen(grade, { code: 'submission.other-sheet', message });
   });
 }
 
@@ -54,7 +54,8 @@ export async function fittingAnswers(
 
 /** Returns a key that parts with the same question share. */
 function questionOf(part: Part): string {
-  return JSON.stringify('requirements' in part ? part.requirements : 'codes' in part && part.codes);
+  if (part.kind === 'algorithm') return part.kind;
+  return JSON.stringify(part.kind === 'chain' ? part.requirements : part.codes);
 }
 
 function fitsBetter(other: Grade, grade: Grade): boolean {

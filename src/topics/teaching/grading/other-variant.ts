@@ -2,7 +2,7 @@ import { executionKey } from '../../../model/notation/same-execution.js';
 import { addToGroup, groupBy } from '../../../support/collections/groups.js';
 import { list } from '../../../support/text/list.js';
 import type { Part } from './assignment.js';
-import { type Grade, NO_CREDIT, simpleMarking } from './grade.js';
+import { type Grade, leaveOpen } from './grade.js';
 import { fittingAnswers, type GradeAgainst, isForOtherSheet } from './other-sheet.js';
 
 /** Whether an answer to a worksheet is about other executions than its exercise. */
@@ -107,8 +107,8 @@ export class VariantFinder {
 }
 
 function openingsOf(part: Part): readonly string[] {
-  if ('codes' in part) return part.codes;
-  const { from, model } = 'requirements' in part ? part.requirements : {};
+  if (part.kind === 'form') return part.codes;
+  const { from, model } = part.kind === 'chain' ? part.requirements : {};
   return from && model?.rounds !== undefined ? [executionKey(from, model.rounds)] : [];
 }
 
@@ -130,5 +130,5 @@ export function variantNames(variants: readonly number[]): string {
 function answerToVariants(grade: Grade, variants: readonly number[]): Grade {
   // Students read this message, so it does not say who has that variant.
   const message = `the answer fits ${variantNames(variants)} of this worksheet`;
-  return { ...grade, ...simpleMarking('open', 'submission.other-sheet', message), ...NO_CREDIT };
+  return leaveOpen(grade, { code: 'submission.other-sheet', message });
 }

@@ -88,7 +88,7 @@ export function entryTask(
     return { kind: 'generated', name, points, text, type, model };
   }
   const requirements = { model, claim: 'bound', witnesses: true } as const;
-  const part = { name, points, isPartial: shared.partial, requirements };
+  const part = { kind: 'chain', name, points, isPartial: shared.partial, requirements } as const;
   return { kind: 'part', name, points, text, part, definedAt: undefined };
 }
 

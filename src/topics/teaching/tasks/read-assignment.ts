@@ -122,7 +122,7 @@ function taskOf(
   }
 
   const part = readPart(entry, first, json, path);
-  if ('kind' in part) return part;
+  if (part.kind === 'invalid') return part;
   // Version 1 did not print its parts, so their tasks were handed out in another way.
   const isSetElsewhere = version === 1 && whyTextNeeded(part) !== undefined;
   const text = entry.text ?? (isSetElsewhere ? '' : undefined);

@@ -89,7 +89,7 @@ function algorithmPartOf(
   if ('kind' in tests) return tests;
   const { name, points = 1, partial = algorithm.tests.some((test) => 'weight' in test) } = data;
   const { rules, python } = algorithm;
-  return { name, points, isPartial: partial, tests, rules, python };
+  return { kind: 'algorithm', name, points, isPartial: partial, tests, rules, python };
 }
 
 /** A part with a range of n must be a valid part for each size. */
@@ -111,7 +111,7 @@ function chainPartOf(
   const sizes: ChainPart[] = [];
   for (const n of sizesIn(range)) {
     const part = withSize(n);
-    if ('kind' in part) return toInvalid(namingSize(part.diagnostic, n));
+    if (part.kind === 'invalid') return toInvalid(namingSize(part.diagnostic, n));
     const impossible = whyImpossible(part, { ...data.model, n });
     if (impossible) return invalid('format.schema', at(), impossible, 'narrow the range');
     sizes.push(part);
@@ -168,7 +168,7 @@ function sizedPartOf(
     witnesses,
     links,
   };
-  const part = { name, points, isPartial: data.partial, requirements };
+  const part: ChainPart = { kind: 'chain', name, points, isPartial: data.partial, requirements };
   if (first !== undefined) return part;
   const endsFromOne = parseEnds(data, model, 1, json, path);
   return 'kind' in endsFromOne || JSON.stringify(endsFromOne) === JSON.stringify(ends)

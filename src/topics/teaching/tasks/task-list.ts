@@ -89,5 +89,5 @@ export function modelOfTask(task: SheetTask): Model | undefined {
   if (task.kind === 'generated') {
     return task.model;
   }
-  return 'requirements' in task.part ? (task.part.requirements.model as Model) : undefined;
+  return task.part.kind === 'chain' ? (task.part.requirements.model as Model) : undefined;
 }

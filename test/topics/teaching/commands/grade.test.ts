@@ -167,7 +167,12 @@ test('if a student’s folder is unreadable, the grades are left for manual revi
     { path: 'bob/answer1.chain', read: async () => ({ kind: 'bytes', bytes: bytesOf(RIGHT) }) },
     { path: 'bob/old/', read: async () => denied },
   ];
-  const parts = ['answer1', 'answer2'].map((name) => ({ name, points: 0.1, requirements: {} }));
+  const parts = ['answer1', 'answer2'].map((name) => ({
+    kind: 'chain' as const,
+    name,
+    points: 0.1,
+    requirements: {},
+  }));
   const grading = gradeClass(
     { title: 'Homework', identity: 'Homework', parts, variants: [parts], hints: 'few', texts: en },
     { files, name: 'class', reading: () => new Reading() },
