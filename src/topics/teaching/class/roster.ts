@@ -36,7 +36,7 @@ export interface Roster {
   readonly notes: readonly string[];
 }
 
-interface EnrolledStudent extends Student {
+export interface EnrolledStudent extends Student {
   /** Counts from 1. */
   readonly variant: number;
 }

@@ -3,7 +3,7 @@ import type { Submission } from '../submissions/submission.js';
 import type { AuthorOverrides } from './authors-file.js';
 import type { Clue } from './label-match.js';
 import { isRuledOut, matcherOf, type RosterMatch } from './matching.js';
-import type { Roster } from './roster.js';
+import type { EnrolledStudent, Roster } from './roster.js';
 import type { Student } from './student.js';
 
 /** A student on the roster with their files, or a submission that was credited to no one. */
@@ -30,8 +30,8 @@ interface MatchedSubmission extends RosterMatch<Student> {
 }
 
 /**
- * Every student on the roster, with or without files, and then the unmatched submissions. `settled`
- * holds the authors that the instructor has named, which override the matching.
+ * Returns a seat for every student on the roster, with or without files, and then one for each
+ * unmatched submission. `settled` holds the authors that the instructor has named.
  */
 export function assignSubmissions(
   submissions: readonly Submission[],
@@ -39,50 +39,60 @@ export function assignSubmissions(
   { settled = new Map(), title }: { settled?: AuthorOverrides | undefined; title: string },
 ): readonly Seat[] {
   const { students } = roster;
-  const claims = claimsOf(submissions, roster, title).map((claim): MatchedSubmission => {
-    if (!settled.has(claim.submission)) return claim;
-    const student = settled.get(claim.submission);
-    return {
-      submission: claim.submission,
-      student,
-      candidates: [],
-      similar: [],
-      named: [],
-      clue: 'authors file',
-    };
-  });
-  const claimed = groupBy(claims, (it) => it.student);
-  const credited = students.map((it) => undisputed(claimed.get(it) ?? []));
-  const matched = new Set(credited.flat());
-  const unmatched = claims.filter((it) => !matched.has(it));
+  const claims = claimsOf(submissions, roster, title).map((claim) =>
+    withSettledAuthor(claim, settled),
+  );
+  const claimsByStudent = groupBy(claims, (claim) => claim.student);
+  const credits = students.map((student) => ({
+    student,
+    credited: undisputed(claimsByStudent.get(student) ?? []),
+  }));
+
+  const matched = new Set(credits.flatMap(({ credited }) => credited));
+  const unmatched = claims.filter((claim) => !matched.has(claim));
   const suspected = new Set(unmatched.flatMap(candidatesOf));
   const anonymous = unmatched.filter(isAnonymous);
   // A team's folder does not name the members who uploaded nothing.
   const hasTeams = submissions.some(({ files }) => files.some(({ origin }) => origin?.isShared));
-  const listed = students.map((student, i) => {
-    const own = credited[i]!.map((it) => it.submission);
-    const idOf = (key: 'participant' | 'account') =>
-      student[key] ?? own.find((it) => it.student[key])?.student[key];
-    const mayBeAnonymous =
-      own.length === 0 &&
-      (hasTeams || anonymous.some((it) => !isRuledOut(student, it.submission.student)));
-    return {
-      student: { ...student, participant: idOf('participant'), account: idOf('account') },
-      variant: student.variant,
-      files: own.flatMap((it) => it.files),
-      matches: credited[i]!.map(({ submission, clue = 'name' }) => ({
-        submission: submission.student.name,
-        by: clue,
-      })),
-      mayHaveMore: suspected.has(student) || mayBeAnonymous,
-    };
-  });
-  const unlisted = unmatched.map((it) => ({
-    ...it.submission,
+  const mayBeUnnamedAuthor = (student: Student): boolean =>
+    hasTeams || anonymous.some(({ submission }) => !isRuledOut(student, submission.student));
+
+  const listed = credits.map(({ student, credited }) => ({
+    ...seatOf(student, credited),
+    mayHaveMore: suspected.has(student) || (credited.length === 0 && mayBeUnnamedAuthor(student)),
+  }));
+  const unlisted = unmatched.map((claim) => ({
+    ...claim.submission,
     isUnlisted: true,
-    candidates: candidatesOf(it),
+    candidates: candidatesOf(claim),
   }));
   return [...listed, ...unlisted];
+}
+
+/** Replaces the result of the matching, if the instructor has named the submission's author. */
+function withSettledAuthor(claim: MatchedSubmission, settled: AuthorOverrides): MatchedSubmission {
+  const { submission } = claim;
+  if (!settled.has(submission)) return claim;
+
+  const student = settled.get(submission);
+  return { submission, student, candidates: [], similar: [], named: [], clue: 'authors file' };
+}
+
+/** Seats a student with their submissions, which supply any platform IDs that the roster lacks. */
+function seatOf(student: EnrolledStudent, credited: readonly MatchedSubmission[]): Seat {
+  const submissions = credited.map(({ submission }) => submission);
+  const idOf = (key: 'participant' | 'account') =>
+    student[key] ?? submissions.find((submission) => submission.student[key])?.student[key];
+
+  return {
+    student: { ...student, participant: idOf('participant'), account: idOf('account') },
+    variant: student.variant,
+    files: submissions.flatMap(({ files }) => files),
+    matches: credited.map(({ submission, clue = 'name' }) => ({
+      submission: submission.student.name,
+      by: clue,
+    })),
+  };
 }
 
 /**
@@ -96,6 +106,7 @@ export function countRecognised(submissions: readonly Submission[], roster: Rost
   return new Set(students).size;
 }
 
+/** Matches each submission to the roster. Several may claim the same student. */
 function claimsOf(
   submissions: readonly Submission[],
   { students }: Roster,
@@ -142,8 +153,13 @@ function candidatesOf({ candidates, named, similar }: MatchedSubmission): readon
  */
 function undisputed(claims: readonly MatchedSubmission[]): readonly MatchedSubmission[] {
   const users = claims.flatMap(
-    ({ submission: { student: it } }) =>
-      it.participant ?? it.account ?? it.user ?? it.logins?.[0] ?? it.number ?? [],
+    ({ submission: { student } }) =>
+      student.participant ??
+      student.account ??
+      student.user ??
+      student.logins?.[0] ??
+      student.number ??
+      [],
   );
   return new Set(users).size > 1
     ? claims.filter((it) => it.isById || isFromAuthorsFile(it))

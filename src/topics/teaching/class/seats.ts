@@ -27,19 +27,23 @@ export interface ClassFiles {
  * matches no one. Without a roster, each author is a student.
  */
 export async function seatsOf(
-  given: ClassFiles,
+  classFiles: ClassFiles,
   title: string,
   parts: PartNames,
 ): Promise<{ readonly seats: readonly Seat[]; readonly warnings: readonly string[] }> {
-  const { roster, authors = [] } = given;
-  const { submissions, warnings: found } = await submissionsOf(given, title, parts);
-  if (roster === undefined) return { seats: submissions, warnings: found };
-  const { settled, warnings } = authorOverridesFrom(authors, submissions);
-  const seats = assignSubmissions(submissions, roster, { settled, title });
-  const advice = seats.some((it) => it.mayHaveMore)
-    ? [seats.some((it) => it.isUnlisted) ? UNMATCHED : IN_TEAMS]
-    : [];
-  return { seats, warnings: [...found, ...warnings, ...advice] };
+  const { roster, authors = [] } = classFiles;
+  const { submissions, warnings } = await submissionsOf(classFiles, title, parts);
+  if (roster === undefined) return { seats: submissions, warnings };
+
+  const overrides = authorOverridesFrom(authors, submissions);
+  const seats = assignSubmissions(submissions, roster, { settled: overrides.settled, title });
+  return { seats, warnings: [...warnings, ...overrides.warnings, ...adviceOn(seats)] };
+}
+
+/** Explains why some students may have more files than were credited to them. */
+function adviceOn(seats: readonly Seat[]): readonly string[] {
+  if (!seats.some((seat) => seat.mayHaveMore)) return [];
+  return [seats.some((seat) => seat.isUnlisted) ? UNMATCHED : IN_TEAMS];
 }
 
 async function submissionsOf(

@@ -13,6 +13,7 @@ type AnswerBytes = Pick<Attempt, 'bytes' | 'pause'>;
 
 interface JudgingOptions {
   readonly reading: Reading;
+  /** Whether to report every fault, and not only the first. */
   readonly all: boolean;
 }
 
@@ -28,13 +29,19 @@ export async function judgeAnswer(
   requirements: ChainRequirements,
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement> {
-  const judged = await checkAnswer(answer, reading, requirements, all);
-  if (judged.status !== 'rejected' || requirements.claim !== 'bound' || requirements.problem)
-    return judged;
-  const result = await checkAnswer(answer, reading, { ...requirements, claim: 'similar' }, false);
-  return result.status === 'unfinished' && needsStandardValidity(result.verdict)
-    ? { status: 'standard-validity' }
-    : judged;
+  const judged = await checkAnswer(answer, requirements, { reading, all });
+  const mayDependOnValidity =
+    judged.status === 'rejected' && requirements.claim === 'bound' && !requirements.problem;
+  if (!mayDependOnValidity) return judged;
+
+  const withAnyEnds = await checkAnswer(
+    answer,
+    { ...requirements, claim: 'similar' },
+    { reading, all: false },
+  );
+  const provesStandardBound =
+    withAnyEnds.status === 'unfinished' && needsStandardValidity(withAnyEnds.verdict);
+  return provesStandardBound ? { status: 'standard-validity' } : judged;
 }
 
 /**
@@ -47,8 +54,9 @@ export async function judgeReversedAnswer(
   requirements: ChainRequirements,
   { reading, all }: JudgingOptions,
 ): Promise<AnswerJudgement | undefined> {
-  const judged = await checkAnswer(answer, reading, { ...requirements, claim: 'similar' }, all);
+  const judged = await checkAnswer(answer, { ...requirements, claim: 'similar' }, { reading, all });
   if (judged.status === 'rejected' || judged.status === 'undecided') return judged;
+
   const { model, start, end } = judged.verdict;
   const reversed = { model, start: end, end: start };
   if (isRight(reversed, requirements)) return judged;
@@ -70,7 +78,7 @@ function isRight(chain: Omit<ChainEvidence, 'kind'>, { claim }: ChainRequirement
   return judge(chainEvidence(chain), goal).word === 'accepted';
 }
 
-/** Gaps are rejected, so an answer is never a sketch. */
+/** The checker's result for an answer. Gaps are rejected, so it is never a sketch. */
 export type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }> & {
   /** True if the chain was read with the required n instead of the one in its header. */
   readonly isResized?: true;
@@ -78,12 +86,11 @@ export type JudgedAnswer = Exclude<CheckedChain, { readonly status: 'sketch' }> 
   readonly isRight: boolean;
 };
 
-/** The part chooses the problem and n, whichever ones the chain's header names. */
+/** Runs the checker with the part's problem and n, whichever ones the chain's header names. */
 async function checkAnswer(
   answer: AnswerBytes,
-  reading: Reading,
   requirements: ChainRequirements,
-  all: boolean,
+  { reading, all }: JudgingOptions,
 ): Promise<JudgedAnswer> {
   const options = {
     requirements,
@@ -99,20 +106,22 @@ async function checkAnswer(
     const isValid = checked.status === 'proof' || checked.status === 'unfinished';
     return { ...checked, isRight: isValid && isRight(checked.verdict, requirements) };
   };
+
   const n = requirements.model?.n;
   const asWritten = await check();
   if (n === undefined || asWritten.model?.n === n) return asWritten;
+
   const resized = await check(n);
-  const isUnfit = resized.model?.n !== n || isWrittenOut(resized);
-  return isUnfit ? asWritten : { ...resized, isResized: true };
+  const fitsRequiredSize = resized.model?.n === n && !isWrittenOut(resized);
+  return fitsRequiredSize ? { ...resized, isResized: true } : asWritten;
 }
 
-/** A chain that is written out for another n has executions that do not exist for this one. */
+/** Whether a chain is written out for another n, so that its executions do not fit this one. */
 function isWrittenOut(checked: JudgedAnswer): boolean {
   if (checked.status !== 'rejected' || checked.statements) return false;
-  return checked.faulty.faults.some((it) =>
-    it.kind === 'rejected'
-      ? it.rejected.fault.code.startsWith('execution.')
-      : it.kind === 'unreadable',
+  return checked.faulty.faults.some((fault) =>
+    fault.kind === 'rejected'
+      ? fault.rejected.fault.code.startsWith('execution.')
+      : fault.kind === 'unreadable',
   );
 }

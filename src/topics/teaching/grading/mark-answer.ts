@@ -33,7 +33,7 @@ async function markChainAnswer(
   reading: Reading,
   statedFirst: number | undefined,
 ): Promise<Marking> {
-  // This comes first, because it needs the numbering that is assumed before the chain is read.
+  // This comes first, because reading a chain that states its numbering changes `reading.first`.
   const conventions = [
     ...numberingConventions(attempt, part, reading, statedFirst),
     ...roundConventions(attempt, part, (corrected) =>

@@ -27,7 +27,7 @@ interface Entry {
 }
 
 /**
- * Grades a short-answer form, which has a line such as `3a: p1` for each question, and a code that
+ * Marks a short-answer form, which has a line such as `3a: p1` for each question, and a code that
  * identifies the worksheet and its numbering. A line that cannot be interpreted gives the form the
  * status `open`, which leaves it for manual review.
  */
@@ -39,9 +39,11 @@ export function markForm(text: string, part: NumberedForm, reading: Reading): Ma
       'format.too-long',
       `a form is limited to ${MAX_TEXT_LENGTH} characters`,
     );
+
   const entries = entriesIn(text, number, reading);
   if (entries.size === 0)
     return simpleMarking('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
+
   const mayBeElsewhere = once(() => hasProse(text));
   return markLines(entries, part, mayBeElsewhere);
 }
@@ -54,46 +56,56 @@ export function codeIn(text: string, { number }: FormPart, reading: Reading): st
 
 type NumberedForm = FormPart & { readonly first: number };
 
+/** Compares each line with its solution. A form with another worksheet's code is left open. */
 function markLines(
   entries: ReadonlyMap<string, readonly Entry[]>,
   part: NumberedForm,
   mayBeElsewhere: () => boolean,
 ): Marking {
-  const { number, questions } = part;
-  const code = part.codes[part.first];
-  const wrongCode = entries.get(`${number}code`)?.find((it) => it.written !== code);
-  const lines = questions.map((question, i) => {
-    const label = lineLabel(number, i);
-    return {
-      question,
-      label,
-      ...lineOf(question, entries.get(label) ?? [], part.first, mayBeElsewhere),
-    };
+  const { number, questions, first } = part;
+  const lines = questions.map((question, index): FormLine => {
+    const label = lineLabel(number, index);
+    const answer = readAnswer(question, entries.get(label) ?? [], first, mayBeElsewhere);
+    return { question, label, ...answer };
   });
   const wrong = lines.filter(({ question, named }) => !named || !isCorrectAnswer(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
-  if (wrongCode) {
-    const written = quote(wrongCode.written);
-    const message = `the form has the code ${written}, but this worksheet has ${code}`;
-    const opening = wrongCode.written;
-    return { ...simpleMarking('open', 'submission.other-sheet', message), tally, opening };
+
+  const code = part.codes[first];
+  const otherCode = entries.get(`${number}code`)?.find(({ written }) => written !== code)?.written;
+  if (otherCode !== undefined) {
+    const message = `the form has the code ${quote(otherCode)}, but this worksheet has ${code}`;
+    return {
+      ...simpleMarking('open', 'submission.other-sheet', message),
+      tally,
+      opening: otherCode,
+    };
   }
+
+  const isFilledIn = lines.some(({ named }) => named?.length);
   return {
-    status: wrong.some((it) => !it.named) ? 'open' : wrong.length > 0 ? 'wrong' : 'right',
-    faults: (hints) => wrong.map((it) => faultOf(it, part, hints)),
-    mistakes: wrong.map(({ label, question }) => {
-      const [right = ''] = question.answers;
-      return right in part.texts.words ? `missed the answer "${right}"` : `line ${label} is wrong`;
-    }),
+    status: statusOf(wrong),
+    faults: (hints) => wrong.map((line) => faultOf(line, part, hints)),
+    mistakes: wrong.map((line) => mistakeOf(line, part)),
     tally,
     ...creditFor(tally),
-    content: lines.some((it) => it.named?.length)
-      ? lines.map((it) => it.named).join(';')
-      : undefined,
+    content: isFilledIn ? lines.map(({ named }) => named).join(';') : undefined,
   };
 }
 
-/** The lines for one exercise, by their labels. */
+function statusOf(wrongLines: readonly FormLine[]): Marking['status'] {
+  if (wrongLines.length === 0) return 'right';
+  const hasUnclearLine = wrongLines.some(({ named }) => named === undefined);
+  return hasUnclearLine ? 'open' : 'wrong';
+}
+
+/** Names the type of a line's mistake, by which the report groups the class's answers. */
+function mistakeOf({ label, question }: FormLine, { texts }: FormPart): string {
+  const [solution = ''] = question.answers;
+  return solution in texts.words ? `missed the answer "${solution}"` : `line ${label} is wrong`;
+}
+
+/** Returns the lines for one exercise, by their labels. */
 function entriesIn(text: string, number: number, reading: Reading): Map<string, Entry[]> {
   const entries = new Map<string, Entry[]>();
   for (const [i, line] of text.split('\n').entries()) {
@@ -103,8 +115,10 @@ function entriesIn(text: string, number: number, reading: Reading): Map<string, 
     const normalised = reading.isStrict
       ? beforeComment
       : normalizeLine(beforeComment, (_, note) => notes.push(note));
+
     const [, exercise, letter = '', rest = ''] = FORM_LINE.exec(normalised) ?? [];
     if (Number(exercise) !== number) continue;
+
     const at = { line: i + 1, column: normalised.length - rest.trimStart().length + 1 };
     for (const note of notes) reading.note(at, note);
     const label = `${number}${letter.toLowerCase()}`;
@@ -118,32 +132,42 @@ function hasProse(text: string): boolean {
   return lines.some((it) => isProse(it.trim()));
 }
 
-interface Line {
+/** What a student has answered to one question. */
+interface LineAnswer {
   readonly entry: Entry | undefined;
-  /** The choices that the student names; undefined if they are not understood. */
+  /** The choices that the student names. Empty for a blank line, and undefined if it is unclear. */
   readonly named: readonly string[] | undefined;
+}
+
+/** A question of the form, with the student's answer. */
+interface FormLine extends LineAnswer {
+  readonly question: Question;
+  readonly label: string;
 }
 
 /**
  * Reads the answer to one question. A blank line counts as unclear rather than unanswered if the
  * answer may be in its comment, or on a line without a label.
  */
-function lineOf(
+function readAnswer(
   question: Question,
   entries: readonly Entry[],
   first: number,
   mayBeElsewhere: () => boolean,
-): Line {
-  const filled = entries.filter((it) => it.written !== '');
-  if (filled.length === 0) {
+): LineAnswer {
+  const filled = entries.filter((entry) => entry.written !== '');
+  const [firstFilled] = filled;
+  if (firstFilled === undefined) {
     const printed = worded(question.text, { first });
-    const hasRemark = entries.some((it) => !isPrintedQuestion(it.comment.trim(), printed));
+    const hasRemark = entries.some(({ comment }) => !isPrintedQuestion(comment.trim(), printed));
     return { entry: entries[0], named: mayBeElsewhere() || hasRemark ? undefined : [] };
   }
-  const [named, ...others] = filled.map((it) => choicesIn(it.written, question, first));
-  const isSame = others.every((it) => it?.join() === named?.join());
-  const written = filled.map((it) => it.written).join(' / ');
-  return { entry: { ...filled[0]!, written }, named: isSame ? named : undefined };
+
+  // If a label is repeated, its lines must agree.
+  const [named, ...repeats] = filled.map((entry) => choicesIn(entry.written, question, first));
+  const isConsistent = repeats.every((repeat) => repeat?.join() === named?.join());
+  const written = filled.map((entry) => entry.written).join(' / ');
+  return { entry: { ...firstFilled, written }, named: isConsistent ? named : undefined };
 }
 
 /** True if a comment is the form's own question, in its current or an earlier wording. */
@@ -159,15 +183,18 @@ function isPrintedQuestion(comment: string, text: string): boolean {
  * `few` at most the question's own hint.
  */
 function faultOf(
-  { question, label, entry, named }: Line & { readonly question: Question; readonly label: string },
+  { question, label, entry, named }: FormLine,
   { texts, first }: NumberedForm,
   hints: Hints,
 ): Diagnostic {
   const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
-  const answer = solution(answerText(question, texts, (it) => choiceWord(it, texts, first)));
+  const answer = solution(
+    answerText(question, texts, (choice) => choiceWord(choice, texts, first)),
+  );
   const reason = question.reason ? `. ${worded(question.reason, { first })}` : '';
   const questionHint = hints === 'few' && named?.length ? question.hint : undefined;
   const hint = hints === 'all' ? answer + reason : questionHint;
+
   const message = entry?.written
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);
@@ -201,14 +228,16 @@ export function choicesIn(
     .replace(/\b(\d|bi)[ _-]*valent\b/g, (_, it) => (it === 'bi' ? 'bivalent' : `${it}-valent`))
     .split(/[\s,;&+/(){}[\]]|\.(?!\d)/)
     .filter((it) => !FILLER_WORDS.has(it));
-  const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
+
+  const named = words.map((word) => choiceOf(shiftChoice(word, -first), choices));
   if (named.length === 0 || !named.every((it) => it !== undefined)) return undefined;
+
   // Naming both `0-valent` and `1-valent`, for example, means `bivalent`.
   const isBoth = both !== undefined && choices.every((it) => it === both || named.includes(it));
   return isBoth ? [both] : [...new Set(named)].sort();
 }
 
-/** A non-existent process such as `p7` is understood, and so counts as wrong. */
+/** Returns the choice that a word names. A non-existent process such as `p7` is a wrong one. */
 function choiceOf(word: string, choices: readonly string[]): string | undefined {
   const shape = (it: string) => it.replace(/\d+/g, '0');
   if (choices.some((it) => shape(it) === shape(word))) return word;

@@ -50,23 +50,23 @@ interface ChainFindings {
 }
 
 /**
- * What a wrong chain earns. The lines of a worksheet's form are counted. If the student has chosen
- * the length, the credit depends on the steps that are still missing.
+ * Returns what a wrong chain earns. The lines of a worksheet's form are counted. If the student has
+ * chosen the length, the credit depends on the steps that are still missing.
  */
 export function* partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
   { requirements, formLinks }: ChainPart,
-  { first, completingEdit, lacksOnlyWitnesses }: ChainFindings,
+  findings: ChainFindings,
 ): Work<ChainCredit> {
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);
-  if (steps.some((it) => it.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
+  if (steps.some((step) => step.mayLackSign)) return { status: 'open', review: MAY_LACK_SIGN };
 
-  const credit = yield* creditForSteps(steps, model, requirements, first, completingEdit);
+  const credit = yield* creditForSteps(steps, model, requirements, findings);
   // No link counts without its witness, but a finished proof may deserve more than a fragment.
-  const needsReview = lacksOnlyWitnesses && credit.share === 0;
+  const needsReview = findings.lacksOnlyWitnesses && credit.share === 0;
   return needsReview ? { status: 'open', review: LACKS_WITNESSES } : credit;
 }
 
@@ -75,39 +75,65 @@ function* creditForSteps(
   steps: readonly AnswerStep[],
   model: Model,
   requirements: ChainRequirements,
-  first: number,
-  oneTypo: string | undefined,
+  { first, completingEdit }: ChainFindings,
 ): Work<ChainCredit> {
   const stretches = yield* stretchesOf(steps, model);
-  if (stretches.length === 0) return oneTypo ? openWithProposal(oneTypo, 0) : { share: 0 };
-  const task = taskEnds(requirements, model);
-  const answerGaps = task && task.steps > 0 && (yield* gapsOf(stretches, task));
-  if (!task || !answerGaps) return { status: 'open', review: NOT_MEASURABLE };
+  if (stretches.length === 0)
+    return completingEdit ? openWithProposal(completingEdit, 0) : { share: 0 };
+
+  const ends = taskEnds(requirements, model);
+  const answerGaps = ends && ends.steps > 0 ? yield* gapsOf(stretches, ends) : undefined;
+  if (!ends || !answerGaps) return { status: 'open', review: NOT_MEASURABLE };
+
   const missing = Math.max(1, totalSteps(answerGaps));
-  const covered: CreditCount = { unit: 'steps', right: task.steps - missing, of: task.steps };
+  const covered: CreditCount = { unit: 'steps', right: ends.steps - missing, of: ends.steps };
   const { share, scoredBy } = creditFor(cappedByLinks(covered, stretches, requirements));
-  const gaps = answerGaps.map(({ from, to, steps: size }) => ({
-    from: from && formatNamed(from, { first }),
-    to: to && formatNamed(to, { first }),
-    steps: size,
+  const gaps = answerGaps.map((gap) => ({
+    from: gap.from && formatNamed(gap.from, { first }),
+    to: gap.to && formatNamed(gap.to, { first }),
+    steps: gap.steps,
   }));
-  const proposal = (title: string): ChainCredit => ({ ...openWithProposal(title, share), gaps });
-  if (oneTypo) return proposal(oneTypo);
-  const invalid = steps.slice(1).filter((it) => !it.isLinked && !it.startsPiece).length;
-  if (Math.max(invalid, stretches.length - 1) > MAX_FAULTS)
-    return proposal(`the chain has more than ${MAX_FAULTS} invalid links or breaks`);
-  // One link of a short proof can take most of the steps for an input.
-  const hasBothEnds = [task.start, task.end].every(({ has }) =>
-    steps.some((it) => it.execution && has(it.execution)),
+
+  const measured = { steps, stretches, ends, missing, share };
+  const doubt = completingEdit || (yield* doubtAboutShare(measured, model, requirements));
+  return doubt ? { ...openWithProposal(doubt, share), gaps } : { share, scoredBy, gaps };
+}
+
+/** A wrong chain, and how far it gets. */
+interface MeasuredAnswer {
+  readonly steps: readonly AnswerStep[];
+  readonly stretches: readonly ValidStretch[];
+  readonly ends: TaskEnds;
+  /** The number of steps that the valid links leave out. */
+  readonly missing: number;
+  readonly share: number;
+}
+
+/** Returns why the measured share may be unfair, or undefined if it needs no review. */
+function* doubtAboutShare(
+  { steps, stretches, ends, missing, share }: MeasuredAnswer,
+  model: Model,
+  requirements: ChainRequirements,
+): Work<string | undefined> {
+  const invalidLinks = steps.slice(1).filter((step) => !step.isLinked && !step.startsPiece).length;
+  const breaks = stretches.length - 1;
+  if (Math.max(invalidLinks, breaks) > MAX_FAULTS)
+    return `the chain has more than ${MAX_FAULTS} invalid links or breaks`;
+
+  const hasBothEnds = [ends.start, ends.end].every(({ has }) =>
+    steps.some(({ execution }) => execution && has(execution)),
   );
-  const isHarsh = covered.right / covered.of < FAIR_FOR_A_SLIP;
-  if (hasBothEnds && missing <= stepsPerInput(model.n) && isHarsh)
-    return proposal('the chain may be a short proof with one slip');
-  if (!fairnessTest(requirements, model, task)(missing))
-    return proposal('in this task, the missing steps may not reflect the missing work');
-  if (!hasBothEnds && (yield* restsOnUnconnectedLinks(share, stretches, task)))
-    return proposal('most of the points come from links that are connected to neither end');
-  return { share, scoredBy, gaps };
+  // One link of a short proof can take most of the steps for an input.
+  const mayBeOneSlip = hasBothEnds && missing <= stepsPerInput(model.n);
+  const isHarsh = (ends.steps - missing) / ends.steps < FAIR_FOR_A_SLIP;
+  if (mayBeOneSlip && isHarsh) return 'the chain may be a short proof with one slip';
+
+  const isFair = fairnessTest(requirements, model, ends);
+  if (!isFair(missing)) return 'in this task, the missing steps may not reflect the missing work';
+
+  if (!hasBothEnds && (yield* restsOnUnconnectedLinks(share, stretches, ends)))
+    return 'most of the points come from links that are connected to neither end';
+  return undefined;
 }
 
 /** Counts the different valid links instead, if the task requires more of them. */
@@ -133,17 +159,17 @@ function openWithProposal(title: string, proposedShare: number): ChainCredit {
 function* restsOnUnconnectedLinks(
   share: number,
   stretches: readonly ValidStretch[],
-  task: TaskEnds,
+  ends: TaskEnds,
 ): Work<boolean> {
   const connected = stretches.filter((stretch) =>
-    stretch.some(({ execution }) => task.start.has(execution) || task.end.has(execution)),
+    stretch.some(({ execution }) => ends.start.has(execution) || ends.end.has(execution)),
   );
   // One such stretch is ordinary work, such as half of a proof with a slip in its first link.
   if (stretches.length - connected.length < 2) return false;
 
-  const gaps = yield* gapsOf(connected, task);
-  const missing = gaps ? totalSteps(gaps) : task.steps;
-  const unconnectedShare = share - (task.steps - missing) / task.steps;
+  const gaps = yield* gapsOf(connected, ends);
+  const missing = gaps ? totalSteps(gaps) : ends.steps;
+  const unconnectedShare = share - (ends.steps - missing) / ends.steps;
   // The margin keeps a rounding error from deciding a tie.
   return unconnectedShare > Math.max(share / 2, MAX_UNCONNECTED_SHARE) + 1e-9;
 }
@@ -154,23 +180,51 @@ function creditForLines(
   { rounds }: Model,
   { executions, from, to, links = 1, mostLinks = steps.length }: ChainRequirements,
 ): ChainCredit {
-  const hasAt = (index: number, wanted: Execution | undefined): boolean => {
-    const found = steps.at(index)?.execution;
-    return found !== undefined && wanted !== undefined && isSame(found, wanted, rounds);
-  };
-  if (steps[0]?.execution && !hasAt(0, from)) return {};
-  if (!executions && (steps.length > mostLinks + 1 || !hasAt(-1, to))) return {};
-  const seen = new Set<string>();
-  const right = steps.slice(1).filter(({ execution, isLinked }, i) => {
-    const before = steps[i]!.execution;
-    if (!before || !execution) return false;
-    seen.add(formatExecution(before));
-    const isCreditable = executions
-      ? hasAt(i, executions[i]) && hasAt(i + 1, executions[i + 1])
-      : !seen.has(formatExecution(execution)) && !hasSameMessages(before, execution, rounds);
-    return isLinked && isCreditable;
-  }).length;
+  const startsElsewhere = steps[0]?.execution !== undefined && !isAt(steps[0], from, rounds);
+  if (startsElsewhere) return {};
+  // If the part gives every execution, each line can be compared without the others.
+  const reachesEndInTime = steps.length <= mostLinks + 1 && isAt(steps.at(-1), to, rounds);
+  if (!executions && !reachesEndInTime) return {};
+
+  const right = executions
+    ? countGivenLinks(steps, executions, rounds)
+    : countNewLinks(steps, rounds);
   const of = Math.max(steps.length - 1, executions ? mostLinks : links);
   const tally = { unit: 'links', right, of } as const;
   return { tally, ...(right < of ? creditFor(tally) : { share: 0 }) };
+}
+
+/** Counts the valid links between the executions that the part gives for their lines. */
+function countGivenLinks(
+  steps: readonly AnswerStep[],
+  executions: NonNullable<ChainRequirements['executions']>,
+  rounds: number,
+): number {
+  const isAsGiven = (index: number): boolean => isAt(steps[index], executions[index], rounds);
+  const links = steps.filter((step, i) => step.isLinked && isAsGiven(i - 1) && isAsGiven(i));
+  return links.length;
+}
+
+/** Counts the valid links that change a message and reach an execution for the first time. */
+function countNewLinks(steps: readonly AnswerStep[], rounds: number): number {
+  const visited = new Set<string>();
+  let count = 0;
+  for (const [index, { execution, isLinked }] of steps.entries()) {
+    const previous = steps[index - 1]?.execution;
+    if (!previous || !execution) continue;
+    visited.add(formatExecution(previous));
+
+    const isNew = !visited.has(formatExecution(execution));
+    if (isLinked && isNew && !hasSameMessages(previous, execution, rounds)) count++;
+  }
+  return count;
+}
+
+function isAt(
+  step: AnswerStep | undefined,
+  wanted: Execution | undefined,
+  rounds: number,
+): boolean {
+  const written = step?.execution;
+  return written !== undefined && wanted !== undefined && isSame(written, wanted, rounds);
 }
