@@ -50,9 +50,12 @@ test.each(READERS)('%s completes the model of a proof in any form', async (comma
 });
 
 test.each(READERS)('%s names the -n that a proof needs for a larger f', async (command) => {
-  for (const f of [2, 5]) {
-    const { stdout, stderr } = await sameview(`${command} - -f ${f}`, { stdin: LEMMAS });
-    expect(stdout + stderr).toContain(`use -n ${f + 2}`);
+  for (const [size, n] of [
+    ['-f 2 -r 2', 4],
+    ['-f 5', 7],
+  ]) {
+    const { stdout, stderr } = await sameview(`${command} - ${size}`, { stdin: LEMMAS });
+    expect(stdout + stderr).toContain(`use -n ${n}`);
   }
 });
 
@@ -143,7 +146,7 @@ test.each(['check', 'explore --terminal'])(
       };
       expect(await outputFor('-n 5 -f 2')).toContain('complete for n=5, f=2');
       // No proof exists for this size, so the hint names one for which the fix does work.
-      expect(await outputFor('-n 3 -f 2')).toMatch(/complete for (n=3, f=1|n=6, f=4)/);
+      expect(await outputFor('-n 3 -f 2 -r 2')).toMatch(/complete for (n=3, f=1|n=6, f=4)/);
     }
   },
 );

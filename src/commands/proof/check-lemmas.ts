@@ -97,7 +97,9 @@ export async function proofModel(
   }
   const fault = modelFault(model);
   if (fault) {
-    throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, model));
+    // The default rounds follow from n, so they cannot tell whether n is too small.
+    const intended = { ...model, rounds: options.rounds ?? model.f };
+    throw new CommandError(withProcessesHint(modelError(fault, model).diagnostic, intended));
   }
 
   const { n, f, rounds } = model;

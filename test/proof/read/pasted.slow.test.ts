@@ -220,6 +220,6 @@ test('with several files or sizes, each verdict says what it is about', async ()
   const sizes = await sameview('check a.chain -n 2..3', { files });
   expect([sizes.exit, sizes.stdout]).toEqual([
     1,
-    expect.stringMatching(/^rejected: a.chain, n=2: .*^unfinished: a.chain, n=3: /ms),
+    expect.stringMatching(/^unfinished: a.chain, n=2: .*^unfinished: a.chain, n=3: /ms),
   ]);
 });
