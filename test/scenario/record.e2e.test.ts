@@ -67,7 +67,7 @@ test('GitHub and JUnit reports point to the broken line of the chain', async () 
     /file=proof.chain,line=6\b/,
   );
   expect((await run('scenarios checks --reporter junit')).text).toMatch(
-    /name="checks.a.scenario.json">.*proof.chain:6:2/s,
+    /name="checks.a.scenario.json" time="[\d.]+">.*proof.chain:6:2/s,
   );
 });
 

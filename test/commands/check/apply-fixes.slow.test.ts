@@ -115,7 +115,9 @@ test.each(['human', 'json', 'junit', 'sarif', 'github'])(
     const line = ['check', write('a.chain', WRONG), '--reporter', reporter];
     const { exit, stdout, stderr } = await sameview([...line, '--fix']);
     expect(stderr).toMatch(/edited .*a\.chain to fix .*\n\n {2}4 - ~p2 000.*\n {2}4 \+ ~p1 000/);
-    expect(await sameview(line)).toMatchObject({ exit, stdout });
+    const untimed = (output: string) => output.replaceAll(/ time="[\d.]+"/g, '');
+    const again = await sameview(line);
+    expect([again.exit, untimed(again.stdout)]).toEqual([exit, untimed(stdout)]);
   },
 );
 
