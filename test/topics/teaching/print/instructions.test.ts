@@ -44,7 +44,9 @@ test.each([
 });
 
 test('a proof task for another problem does not define consensus', async () => {
-  expect(await printPart({ problem: 'commit' })).not.toContain('Consensus requires');
+  const sheet = await printPart({ problem: 'commit' });
+  expect(sheet).toContain('commit');
+  expect(sheet).not.toContain('Consensus requires');
 });
 
 test.each([
