@@ -67,7 +67,7 @@ test.each([1, 2])(
 );
 
 test('the error for a faulty witness notes its unchanged view, unless it has crashed', async () => {
-  const model = 'sameview/chain 2\nn=2 f=1 failures=general-omission\n';
+  const model = 'sameview/chain 2\nn=2 f=1 rounds=1 failures=general-omission\n';
   const hint = 'p0 has the same view in both';
   expect((await check(`${model}00 p0?1\n~p0 01 p1@1`)).stdout).toContain(hint);
   expect((await check(`${model}00 p0@1\n~p0 01 p1@1`)).stdout).not.toContain(hint);
