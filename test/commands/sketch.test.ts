@@ -1,8 +1,9 @@
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { embeddedChain } from '../../src/explorer/embedded-chain.js';
-import { judgeChain, judgeSketch } from '../../src/proof/check/library.js';
-import { checkFilled, type Sketch } from '../../src/similarity/connect/fill-gaps.js';
+import { checkChain } from '../../src/proof/check/check-chain.js';
+import { judgeChain } from '../../src/proof/check/library.js';
+import { checkFilled } from '../../src/similarity/connect/fill-gaps.js';
 import { runToEnd } from '../../src/support/work.js';
 import { sameview } from '../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
@@ -153,7 +154,9 @@ test('--all reports false gaps and invalid links in the order of the text', asyn
 });
 
 test('the kernel catches a gap that is filled with the wrong chain', async () => {
-  const sketch = (await judgeSketch(`${HEADER}α^0 ≈ α^1 ≈ α^2`, {})) as Sketch;
+  const checked = await checkChain(`${HEADER}α^0 ≈ α^1 ≈ α^2`, { requirements: {}, gaps: 'check' });
+  if (checked.status !== 'sketch') throw new Error(checked.status);
+  const { sketch } = checked;
   const gaps = [{ ...sketch.gaps[0]!, to: sketch.end }];
   expect(() => runToEnd(checkFilled({ ...sketch, gaps }))).toThrow('the kernel rejected link 5');
 });

@@ -3,7 +3,7 @@ import { afterAll, expect, type TestContext, test } from 'vitest';
 import type { Figure } from '../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../src/draw/layout/lay-out-picture.js';
 import { overview } from '../../src/draw/layout/overview.js';
-import { link, single } from '../../src/draw/model/picture.js';
+import { single } from '../../src/draw/model/picture.js';
 import { svg } from '../../src/draw/render/svg.js';
 import { EXERCISES, type ExerciseName } from '../../src/topics/teaching/exercise-types.js';
 import { sheetFigure } from '../../src/topics/teaching/print/sheet-figure.js';
@@ -13,6 +13,7 @@ import { launchBrowser } from '../browser.js';
 import { sampled } from '../law.js';
 import { worksheet } from '../topics/teaching/one-size.js';
 import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
+import { link } from './link-picture.js';
 
 let browser: Browser | undefined;
 
@@ -90,7 +91,9 @@ test('no text overlaps another or leaves the frame, in any size', async (context
     for (const figure of [
       layOutPicture(single(second)),
       layOutPicture(single(second), { width: 300, size: 'compact' }),
-      layOutPicture(link({ first, second, relation, differ: [n - 1] }), { width: 700 }),
+      layOutPicture(link({ first, second, relation, differ: [n - 1], caption: 'a link' }), {
+        width: 700,
+      }),
     ])
       expect(await measured(page, figure), `n=${n}, rounds=${rounds}`).toEqual([]);
   }

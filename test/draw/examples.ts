@@ -2,7 +2,6 @@ import { describe } from '../../src/draw/model/describe.js';
 import type { DrawnOutline } from '../../src/draw/model/outline.js';
 import {
   type DrawnStep,
-  link,
   type Picture,
   picture,
   single,
@@ -21,6 +20,7 @@ import { textbook } from '../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../src/support/work.js';
 import { stageDiagram } from '../../src/topics/rollback-recovery/report/rollback-diagram.js';
 import { x } from '../notation.js';
+import { link } from './link-picture.js';
 
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);
 
@@ -129,18 +129,21 @@ export const PICTURES = {
     second: { run: run('0000 p0@1:p1', 1), name: 'α_2^0' },
     relation: { kind: 'similar', witness: 1 },
     differ: [2],
+    caption: 'α_1^0 ~p1 α_2^0: p1 has the same view; p2 does not',
   }),
   'link-of-three-rounds': link({
     first: { run: run('01011 p0@1 p3@2-p1,p2', 3), name: 'first' },
     second: { run: run('11011 p0@1 p3@2-p1,p2', 3), name: 'second' },
     relation: { kind: 'similar', witness: 4 },
     differ: [],
+    caption: 'first ~p4 second: p4 has the same view',
   }),
   'no-link': link({
     first: { run: run('000', 1), name: 'α^0' },
     second: { run: run('000 p0@1:p1', 1), name: 'α_1^0' },
     relation: { kind: 'different', witness: 2 },
     differ: [2],
+    caption: 'α^0 ≁p2 α_1^0: p2 can distinguish them',
   }),
   omissions: single({
     run: run('0210 p0!1:p1 p3?1-p1 p3?2-p0,p2 p2@2:p1', 2),
@@ -151,6 +154,7 @@ export const PICTURES = {
     second: { run: run('0000 p3?1-p0', 1), name: '0000 p3?1-p0' },
     relation: { kind: 'similar', witness: 1 },
     differ: [],
+    caption: '0000 p0!1-p3 ~p1 0000 p3?1-p0: p1 has the same view',
   }),
   strip: strip(stretch(4, 1, 8)),
   contradiction: tablePicture(

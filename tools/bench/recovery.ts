@@ -1,7 +1,6 @@
 import {
   formatRun,
   garbage,
-  lineByRollbackGraph,
   type Run,
   readRun,
   recover,
@@ -30,14 +29,13 @@ const SIZES: readonly (readonly [processes: number, messages: number])[] =
         [100, 1_000_000],
       ];
 
-const WIDTHS = [9, 10, 13, 7, 9, 10, 9, 9, 7, 10];
+const WIDTHS = [9, 10, 13, 7, 9, 9, 9, 7, 10];
 const HEAD = [
   'processes',
   'messages',
   'checkpoints',
   'read',
   'recover',
-  'by graph',
   'useless',
   'garbage',
   'all',
@@ -67,13 +65,10 @@ async function measured(
   );
   const text = Buffer.from(formatRun(withCrashes(run, [0])));
   const [read, reading] = await timed(() => parsed(text));
-  const [{ pattern, line, steps }, recovering] = await timed(() => recover(read));
-  const [other, graphing] = await timed(() => lineByRollbackGraph(pattern));
-  if (other.join() !== line.join())
-    throw new Error('propagation and graph lead to different lines');
+  const [{ pattern, steps }, recovering] = await timed(() => recover(read));
   const [, finding] = await timed(() => uselessCheckpoints(pattern));
   const [, collecting] = await timed(() => garbage(pattern));
-  const times = [reading, recovering, graphing, finding, collecting];
+  const times = [reading, recovering, finding, collecting];
   const checkpoints = pattern.states.reduce((sum, states) => sum + states.length - 2, 0);
   const seconds = [...times, times.reduce((sum, time) => sum + time, 0)].map((time) =>
     time.toFixed(2),

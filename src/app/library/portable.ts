@@ -14,7 +14,6 @@ export { view } from './view.js';
 export { CommandError } from '../../commands/framework/command-error.js';
 export { layOutPicture } from '../../draw/layout/lay-out-picture.js';
 export {
-  link as linkPicture,
   type Picture,
   single as runPicture,
   strip as chainPicture,

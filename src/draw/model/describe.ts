@@ -42,7 +42,7 @@ export function describe(
   ].join(' ');
 }
 
-export function processText(all: readonly number[], names: Names = DEFAULT_NAMES): string {
+function processText(all: readonly number[], names: Names = DEFAULT_NAMES): string {
   return all.length > MAX_LISTED
     ? `${all.length} others`
     : list(all.map((p) => processName(names, p)));

@@ -1,8 +1,7 @@
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Sketch } from '../../similarity/connect/fill-gaps.js';
 import { openWithoutConflict } from '../../support/input/conflict.js';
-import { type Diagnostic, toInvalid } from '../../support/input/diagnostic.js';
+import { toInvalid } from '../../support/input/diagnostic.js';
 import type { TextSource } from '../../support/input/input.js';
 import { runToEnd } from '../../support/work.js';
 import { explainFault } from '../faults/explain-fault.js';
@@ -13,7 +12,6 @@ import type { ChainHeader, ReadResult } from '../read/step.js';
 import type { ChainRequirements } from '../requirements/requirements.js';
 import { type ChainSink, SinkAdapter } from './chain-sink.js';
 import { checkChain } from './check-chain.js';
-import type { CheckedChain } from './checked-chain.js';
 import { StepCheck } from './step-check.js';
 
 /* The library's functions for chain files. */
@@ -55,7 +53,7 @@ export type ChainJudgement =
 /**
  * Checks a chain while reading it. The kernel checks the links, and this function checks the other
  * requirements. It stops at the first fault, unless `all` is set: then it continues as if a new
- * chain started there. A gap is a fault; see `judgeSketch`.
+ * chain started there. A gap is a fault.
  */
 export async function judgeChain(
   chunks: TextSource,
@@ -63,36 +61,15 @@ export async function judgeChain(
   all = false,
 ): Promise<ChainJudgement> {
   const checked = await checkChain(chunks, { requirements, all, gaps: 'reject' });
-  if (checked.status !== 'undecided') return judgementOf(checked) as ChainJudgement;
+  if (checked.status === 'rejected') return checked.faulty;
+  if (checked.status === 'sketch') throw new Error('a gap was not reported as a fault');
+  if (checked.status !== 'undecided') {
+    const { verdict, first } = checked;
+    return { kind: 'accepted', verdict, ...(first !== 0 && { first }) };
+  }
+
   // Statements that are too large to check prove nothing.
   const { model, diagnostic } = checked;
   const faults = [{ kind: 'unreadable', diagnostic }] as const;
   return { kind: 'faulty', model, faults, more: 0, links: 0, right: 0 };
-}
-
-/** `undecided` means that no step is known to be false, but a gap is beyond the limits. */
-export type SketchJudgement =
-  ChainJudgement | Sketch | { readonly kind: 'undecided'; readonly diagnostic: Diagnostic };
-
-/** Like `judgeChain`, but fills each gap with links, which the kernel checks. */
-export async function judgeSketch(
-  chunks: TextSource,
-  requirements: ChainRequirements,
-  all = false,
-): Promise<SketchJudgement> {
-  return judgementOf(await checkChain(chunks, { requirements, all, gaps: 'check' }));
-}
-
-function judgementOf(checked: CheckedChain): SketchJudgement {
-  const { first } = checked;
-  switch (checked.status) {
-    case 'rejected':
-      return checked.faulty;
-    case 'sketch':
-      return checked.sketch;
-    case 'undecided':
-      return { kind: 'undecided', diagnostic: checked.diagnostic };
-    default:
-      return { kind: 'accepted', verdict: checked.verdict, ...(first !== 0 && { first }) };
-  }
 }

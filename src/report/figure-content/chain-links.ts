@@ -1,4 +1,4 @@
-import type { DrawnLink } from '../../draw/model/picture.js';
+import type { KnownRelation } from '../../draw/model/picture.js';
 import { similarity } from '../../kernel/chain/similarity.js';
 import type { Excerpt } from '../../similarity/chain/excerpt.js';
 import { compare } from '../../similarity/link/comparison.js';
@@ -8,7 +8,7 @@ import type { Names } from '../../support/text/names.js';
 /* The links of an excerpt as the kernel judges them, because a file's claims are not trusted. */
 
 /** How execution `i` relates to the previous one. */
-export function relationTo({ model, steps }: Excerpt, i: number): DrawnLink['relation'] {
+export function relationTo({ model, steps }: Excerpt, i: number): KnownRelation {
   const step = steps[i]!;
   const result = similarity(model, steps[i - 1]!.execution, step.execution);
   if (result.kind !== 'compared') throw new Error('an excerpt has an execution that is not valid');

@@ -6,7 +6,7 @@
 
 export type { Event, EventPosition, Message, Omitter, Run } from '../../model/events/run.js';
 export { unfold } from '../../model/events/unfold.js';
-export { sameView, view } from '../../model/events/view.js';
+export { view } from '../../model/events/view.js';
 export {
   type ComparisonOptions,
   type CrashCost as CrashOutcome,
@@ -26,7 +26,7 @@ export type { LogOptions } from './format/log/read-log.js';
 export { readRun } from './format/read.js';
 export type { ParserSuggestion, ReadRun, RunResult } from './format/result.js';
 export { runSchema } from './format/schema.js';
-export { formatRun, runToJson } from './format/write.js';
+export { formatRun } from './format/write.js';
 export { type Garbage, garbage, uselessCheckpoints } from './garbage.js';
 export type { Graph } from './graph.js';
 export {
@@ -49,8 +49,6 @@ export {
   recover,
 } from './recovery.js';
 export {
-  lineByCheckpointGraph,
-  lineByRollbackGraph,
   type NodeNumbers,
   type RollbackGraph,
   rollbackGraph,
@@ -68,4 +66,3 @@ export {
   type WorkloadOptions,
   workload,
 } from './workload.js';
-export { type ZigzagPath, zigzagPaths } from './zigzag.js';

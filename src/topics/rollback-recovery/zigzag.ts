@@ -3,7 +3,7 @@ import type { Work } from '../../support/work.js';
 import { type Checkpoint, type CheckpointPattern, intervals } from './pattern.js';
 
 /** The messages of a zigzag path, in order. */
-export type ZigzagPath = readonly number[];
+type ZigzagPath = readonly number[];
 
 /** Zigzag paths from one checkpoint to another; `complete` if there are no others. */
 export interface ZigzagPaths {
@@ -14,7 +14,10 @@ export interface ZigzagPaths {
 }
 
 /**
- * Finds up to `limit` zigzag paths between two checkpoints. Yields the number of messages tried.
+ * Finds up to `limit` zigzag paths from one checkpoint to another, or to itself (a zigzag cycle),
+ * shortest first and without repeating a message. Each message is sent in or after the interval in
+ * which the previous one is received, possibly before the receipt (Netzer and Xu 1995). There may
+ * be exponentially many. Yields the number of messages tried.
  */
 export function* findZigzagPaths(
   pattern: CheckpointPattern,
@@ -28,21 +31,6 @@ export function* findZigzagPaths(
     else paths.push(found);
   }
   return { from, to, paths, complete: true };
-}
-
-/**
- * Enumerates the zigzag paths from one checkpoint to another, or to itself (a zigzag cycle),
- * shortest first and without repeating a message. Each message is sent in or after the interval in
- * which the previous one is received, possibly before the receipt (Netzer and Xu 1995). Paths are
- * generated lazily because there may be exponentially many.
- */
-export function* zigzagPaths(
-  pattern: CheckpointPattern,
-  from: Checkpoint,
-  to: Checkpoint,
-): Generator<ZigzagPath> {
-  for (const found of new Search(pattern, from, to).paths())
-    if (typeof found !== 'number') yield found;
 }
 
 /** The number of messages to try between progress reports. */

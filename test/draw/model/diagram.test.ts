@@ -7,7 +7,7 @@ import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { changes } from '../../../src/draw/model/changes.js';
 import { describe } from '../../../src/draw/model/describe.js';
 import { diagram, rowName } from '../../../src/draw/model/diagram.js';
-import { link, single, strip } from '../../../src/draw/model/picture.js';
+import { single, strip } from '../../../src/draw/model/picture.js';
 import { svg } from '../../../src/draw/render/svg.js';
 import { text } from '../../../src/draw/render/text.js';
 import { view } from '../../../src/model/events/view.js';
@@ -167,36 +167,6 @@ test('a diagram’s description has a sentence per omission, and shortens long l
   expect(words('0000 p2?1-')).toBe('p2 is faulty, but omits no messages.');
   expect(words('000000000 p0!1')).toBe('p0 omits to send to 8 others in round 1.');
   expect(words('0000')).toBe('');
-});
-
-test('the caption of a link says which processes have the same view', () => {
-  const shown = (execution: string, name: string) => ({ run: run(execution, 1), name });
-  const caption = (differ: readonly number[]) =>
-    link({
-      first: shown('0000', 'α'),
-      second: shown('0000', 'β'),
-      relation: { kind: 'similar', witness: 1 },
-      differ,
-    }).caption;
-  expect(caption([])).toBe('α ~p1 β: p1 has the same view');
-  expect(caption([3])).toBe('α ~p1 β: p1 has the same view; p3 does not');
-  expect(caption([0, 2, 3])).toBe('α ~p1 β: p1 has the same view; p0, p2 and p3 do not');
-  expect(caption([0, 2, 3, 4, 5, 6, 7])).toBe('α ~p1 β: p1 has the same view; 7 others do not');
-});
-
-test('the caption of two executions that are not similar says so', () => {
-  const [first, second] = [run('000', 1), run('000 p0@1', 1)];
-  const caption = (witness: number | undefined) =>
-    link({
-      first: { run: first },
-      second: { run: second },
-      relation: { kind: 'different', witness },
-      differ: [1, 2],
-    }).caption;
-  expect(caption(2)).toBe('first ≁p2 second: p2 can distinguish them');
-  expect(caption(undefined)).toBe(
-    'first ≁ second: no process is correct in both and has the same view',
-  );
 });
 
 slowTest('the picture of a hundred processes says how many messages it leaves out', () => {

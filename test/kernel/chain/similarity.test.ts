@@ -5,7 +5,6 @@ import { similarity } from '../../../src/kernel/chain/similarity.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { unfold } from '../../../src/model/events/unfold.js';
-import { sameView } from '../../../src/model/events/view.js';
 import {
   anExecution,
   anyVariant,
@@ -18,6 +17,7 @@ import {
 import { draws, law, premise, slowTest } from '../../law.js';
 import { randomAlgorithm } from '../../oracle/algorithms.js';
 import { everyExecution } from '../../oracle/enumerate.js';
+import { sameView } from '../../oracle/same-view.js';
 import { allProcesses, firstDifferences, viewsOfBoth, witnessesOf } from '../../oracle/similar.js';
 import { simulate } from '../../oracle/simulator.js';
 import { isCorrect, isDelivered, type Views } from '../../oracle/views.js';

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { unfold } from '../../../src/model/events/unfold.js';
-import { sameView, view } from '../../../src/model/events/view.js';
+import { view } from '../../../src/model/events/view.js';
 import { anExecution, pairs, smallVariant } from '../../arbitraries.js';
 import { draws, law } from '../../law.js';
 import { x } from '../../notation.js';
+import { sameView } from '../../oracle/same-view.js';
 import { allProcesses, viewsOfBoth } from '../../oracle/similar.js';
 import { runIn } from '../../topics/rollback-recovery/format/run-in.js';
 

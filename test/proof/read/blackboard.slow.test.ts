@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { formatExecution } from '../../../src/model/notation/notation.js';
-import { judgeSketch, readChain } from '../../../src/proof/check/library.js';
+import { checkChain } from '../../../src/proof/check/check-chain.js';
+import { readChain } from '../../../src/proof/check/library.js';
 import { draws, law } from '../../law.js';
 
 const MODEL = { n: 4, f: 1, rounds: 1 };
@@ -133,11 +134,11 @@ law(
 )(
   'no arrangement of signs throws, or proves the bound without links',
   async (start, words, all) => {
-    const { kind } = await judgeSketch(
-      [start, ...words].join(' '),
-      { model: MODEL, claim: 'bound' },
+    const { status } = await checkChain([start, ...words].join(' '), {
+      requirements: { model: MODEL, claim: 'bound' },
       all,
-    );
-    expect(['faulty', 'sketch']).toContain(kind);
+      gaps: 'check',
+    });
+    expect(['rejected', 'sketch']).toContain(status);
   },
 );

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { briefExecution } from '../../../src/model/notation/notation.js';
-import { judgeChain, judgeSketch, readChain } from '../../../src/proof/check/library.js';
+import { judgeChain, readChain } from '../../../src/proof/check/library.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { largest, slowTest } from '../../law.js';
 import { NO_FIXES } from '../fix/no-fixes.js';
@@ -227,12 +227,9 @@ describe('the library', () => {
     expect(result).toMatchObject({ kind: 'invalid', diagnostic: { at: { line: 5 } } });
   });
 
-  test.each([
-    [judgeChain, ['accepted', 'faulty', 'faulty']],
-    [judgeSketch, ['accepted', 'sketch', 'faulty']],
-  ])('judges a proof, a sketch and a false statement with %o', async (judge, kinds) => {
-    const judgements = await Promise.all([proof, sketch, wrong].map((it) => judge(it, {})));
-    expect(judgements.map((it) => it.kind)).toEqual(kinds);
+  test('accepts a proof, but neither a sketch nor a false statement', async () => {
+    const judgements = await Promise.all([proof, sketch, wrong].map((it) => judgeChain(it, {})));
+    expect(judgements.map((it) => it.kind)).toEqual(['accepted', 'faulty', 'faulty']);
   });
 });
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { unfold } from '../../../src/model/events/unfold.js';
-import { sameView } from '../../../src/model/events/view.js';
 import { compare } from '../../../src/similarity/link/comparison.js';
 import { viewRows } from '../../../src/similarity/link/view-rows.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
+import { sameView } from '../../oracle/same-view.js';
 
 describe('the table of a process’s views in both executions', () => {
   law([pairs(smallVariant), fc.nat(5)])(

@@ -9,13 +9,10 @@ import {
   type Recovery,
   recover,
 } from '../../../src/topics/rollback-recovery/recovery.js';
-import {
-  lineByCheckpointGraph,
-  lineByRollbackGraph,
-} from '../../../src/topics/rollback-recovery/rollback-graph.js';
 import { runFault } from '../../../src/topics/rollback-recovery/run-fault.js';
 import { slowTest } from '../../law.js';
 import { readIn, runIn } from './format/run-in.js';
+import { lineByCheckpointGraph, lineByRollbackGraph } from './line-by-graph.js';
 import { checkpoints, maximum } from './oracle.js';
 import { aCase, always, type Case } from './runs.js';
 

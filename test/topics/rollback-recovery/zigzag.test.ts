@@ -3,12 +3,23 @@ import { expect, test } from 'vitest';
 import type { Run } from '../../../src/model/events/run.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { uselessCheckpoints } from '../../../src/topics/rollback-recovery/garbage.js';
-import { type Checkpoint, patternOf } from '../../../src/topics/rollback-recovery/pattern.js';
-import { findZigzagPaths, zigzagPaths } from '../../../src/topics/rollback-recovery/zigzag.js';
+import {
+  type Checkpoint,
+  type CheckpointPattern,
+  patternOf,
+} from '../../../src/topics/rollback-recovery/pattern.js';
+import { findZigzagPaths } from '../../../src/topics/rollback-recovery/zigzag.js';
 import { draws, law, slowLaw } from '../../law.js';
 import { runIn } from './format/run-in.js';
 import { consistentCuts, received } from './oracle.js';
 import { aCase, always } from './runs.js';
+
+const zigzagPaths = (
+  pattern: CheckpointPattern,
+  from: Checkpoint,
+  to: Checkpoint,
+  limit = Infinity,
+) => runToEnd(findZigzagPaths(pattern, { from, to }, limit)).paths;
 
 /** Runs of which all paths can be listed. */
 const aSmallRun = aCase.map(({ run }) => run).filter((run) => received(run).length < 7);
@@ -18,7 +29,7 @@ law([aSmallRun], { numRuns: draws(500) })(
   (run) => {
     for (const from of checkpointsOf(run))
       for (const to of checkpointsOf(run)) {
-        const found = [...zigzagPaths(patternOf(run), from, to)];
+        const found = zigzagPaths(patternOf(run), from, to);
         const isSorted = found.every((path, i) => path.length >= (found[i - 1]?.length ?? 0));
         const [actual, wanted] = [found, allPaths(run, from, to)].map((it) =>
           it.map(String).sort(),
@@ -32,7 +43,7 @@ slowLaw([aSmallRun], { numRuns: 200 })(
   'a search with a limit keeps the shortest zigzag paths, and says if it left any out',
   (run) => {
     const [from, to] = [checkpointsOf(run)[0]!, checkpointsOf(run).at(-1)!];
-    const all = [...zigzagPaths(patternOf(run), from, to)];
+    const all = zigzagPaths(patternOf(run), from, to);
     for (const limit of [0, 1, all.length, all.length + 1]) {
       const { paths, complete } = runToEnd(findZigzagPaths(patternOf(run), { from, to }, limit));
       expect([paths, complete]).toEqual([all.slice(0, limit), all.length <= limit]);
@@ -54,7 +65,7 @@ law([aCase], { numRuns: draws(400) })(
           (cut) => cut[a.process] === kept(a) && cut[b.process] === kept(b),
         );
         const hasPath = (from: Checkpoint) =>
-          [a, b].some((to) => !zigzagPaths(pattern, from, to).next().done);
+          [a, b].some((to) => zigzagPaths(pattern, from, to, 1).length > 0);
         expect([a, b].some(hasPath)).toBe(!together);
       }
     }
@@ -66,13 +77,11 @@ const to = { process: 1, checkpoint: 1 };
 
 test('dead-end messages do not stop the search from finding a later zigzag path', async () => {
   const pattern = patternOf(await runIn('p0: a! b! c!\np1: c? []\np2: a? b?\n'));
-  expect([...zigzagPaths(pattern, from, to)]).toEqual([[2]]);
+  expect(zigzagPaths(pattern, from, to)).toEqual([[2]]);
 });
 
 test('a long zigzag search reports how many messages it has tried as progress', async () => {
   const run = await runIn('p0: a! b! c! d! e? f? g? h?\np1: e! f! g! h! a? b? c? d? []\n');
-  const paths = [...zigzagPaths(patternOf(run), from, to)];
-  expect(paths.every(Array.isArray)).toBe(true);
   const tried = [...findZigzagPaths(patternOf(run), { from, to }, Infinity)];
 
   expect(tried.length).toBeGreaterThan(2);
@@ -132,8 +141,7 @@ always(
         if (kind !== 'checkpoint') continue;
         const inNone = !consistent.some((cut) => cut[process] === kept);
         const onCycle =
-          zigzagPaths(pattern, { process, checkpoint }, { process, checkpoint }).next().done !==
-          true;
+          zigzagPaths(pattern, { process, checkpoint }, { process, checkpoint }, 1).length > 0;
         expect([useless.includes(`${process}.${checkpoint}`), onCycle]).toEqual([inNone, inNone]);
       }
     }

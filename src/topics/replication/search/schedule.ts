@@ -1,4 +1,3 @@
-import type { Run } from '../../../model/events/run.js';
 import { Random } from '../../../support/random.js';
 import type { Work } from '../../../support/work.js';
 import type { Cluster } from '../protocol/cluster.js';
@@ -6,7 +5,7 @@ import { formatValue } from '../protocol/command.js';
 import { newServers } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
-import { RunRecorder } from '../protocol/run-recorder.js';
+import type { RunRecorder } from '../protocol/run-recorder.js';
 import type { Server } from '../protocol/server.js';
 import { type Action, step } from '../protocol/step.js';
 import { type SafetyViolation, violationIn } from '../protocol/violation.js';
@@ -41,19 +40,13 @@ export interface Scheduled {
   readonly servers: readonly Server[];
   readonly events: readonly PaxosEvent[];
   readonly violation: SafetyViolation | undefined;
-  readonly run: Run;
 }
 
 /**
  * Runs the protocol under a random schedule. Messages are reordered, lost and duplicated, and
  * servers campaign, crash and recover.
  */
-export function randomSchedule(schedule: Schedule): Scheduled {
-  const recorder = new RunRecorder(schedule.cluster.servers, schedule.cluster.broken);
-  return { ...new RandomRun(schedule, recorder).play(), run: recorder.run() };
-}
-
-class RandomRun {
+export class RandomRun {
   readonly #random: Random;
   readonly #inTransit: PaxosMessage[] = [];
   #servers: readonly Server[];
@@ -66,7 +59,7 @@ class RandomRun {
     this.#servers = newServers(schedule.cluster, 0);
   }
 
-  play(): Omit<Scheduled, 'run'> {
+  play(): Scheduled {
     const { cluster, commands, steps } = this.schedule;
     const requests = newServers(cluster, commands).flatMap(({ id, waiting }) =>
       waiting.map((command) => ({ kind: 'request', server: id, command }) as const),

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { render } from '../../../../src/draw/output/render.js';
 import { runPicture } from '../../../../src/topics/replication/report/picture.js';
-import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/search/schedule.js';
+import { EVERY_FAULT } from '../../../../src/topics/replication/search/schedule.js';
 import { launchBrowser } from '../../../browser.js';
+import { randomSchedule } from '../search/random-schedule.js';
 
 /** Pictures of ten random runs with their names. */
 const PICTURES = Array.from({ length: 10 }, (_, seed) => {

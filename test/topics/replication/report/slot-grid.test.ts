@@ -20,11 +20,12 @@ import {
 } from '../../../../src/topics/replication/report/story-slots.js';
 import { traceSlots } from '../../../../src/topics/replication/report/trace-slots.js';
 import { usedPromises } from '../../../../src/topics/replication/report/used-promises.js';
-import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/search/schedule.js';
+import { EVERY_FAULT } from '../../../../src/topics/replication/search/schedule.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
 import type { Story, StoryStep } from '../../../../src/topics/replication/story/story.js';
 import { traceOf } from '../../../../src/topics/replication/trace/trace-of.js';
 import { draws, law, slowLaw } from '../../../law.js';
+import { randomSchedule } from '../search/random-schedule.js';
 import { played, SLIDES } from '../setup.js';
 import { recording } from '../trace/log.js';
 

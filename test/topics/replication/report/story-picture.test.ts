@@ -13,9 +13,9 @@ import { playStory } from '../../../../src/topics/replication/story/play-story.j
 import { runOf } from '../../../../src/topics/replication/story/run-of.js';
 import type { StoryEvent } from '../../../../src/topics/replication/story/story.js';
 import { readRun } from '../../../../src/topics/rollback-recovery/format/read.js';
-import { runToJson } from '../../../../src/topics/rollback-recovery/format/write.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';
 import { draws, slowLaw } from '../../../law.js';
+import { runToJson } from '../../rollback-recovery/format/run-to-json.js';
 import { played } from '../setup.js';
 import { anyStory, TAKEOVER } from './stories.js';
 

@@ -2,16 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../../src/support/work.js';
 import type { BreakableRule } from '../../../../src/topics/replication/protocol/rule.js';
-import {
-  EVERY_FAULT,
-  randomSchedule,
-  runSchedules,
-} from '../../../../src/topics/replication/search/schedule.js';
+import { EVERY_FAULT, runSchedules } from '../../../../src/topics/replication/search/schedule.js';
 import { formatTrace, traceOf } from '../../../../src/topics/replication/trace/trace-of.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';
 import { draws, law } from '../../../law.js';
 import { anyCluster, CLUSTER } from '../setup.js';
 import { outcome } from '../trace/log.js';
+import { randomSchedule } from './random-schedule.js';
 
 describe('a random schedule', () => {
   law([anyCluster, fc.integer()], { numRuns: draws(200) })(

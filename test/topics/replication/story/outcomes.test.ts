@@ -2,10 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Command, shortValue } from '../../../../src/topics/replication/protocol/command.js';
 import { atSlot, type Server } from '../../../../src/topics/replication/protocol/server.js';
-import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/search/schedule.js';
+import { EVERY_FAULT } from '../../../../src/topics/replication/search/schedule.js';
 import { outcomesOf } from '../../../../src/topics/replication/story/outcomes.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
 import { draws, law } from '../../../law.js';
+import { randomSchedule } from '../search/random-schedule.js';
 import { CLUSTER } from '../setup.js';
 
 const OWN: Command = { client: 'z', request: 1, operation: { kind: 'get', key: 'z' } };

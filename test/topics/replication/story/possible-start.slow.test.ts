@@ -2,9 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatValue } from '../../../../src/topics/replication/protocol/command.js';
 import type { Server } from '../../../../src/topics/replication/protocol/server.js';
-import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/search/schedule.js';
+import { EVERY_FAULT } from '../../../../src/topics/replication/search/schedule.js';
 import { draws, largest, law } from '../../../law.js';
 import { type AcceptorState, type Corner, keyOf, reachable } from '../../../oracle/paxos-votes.js';
+import { randomSchedule } from '../search/random-schedule.js';
 import { readFields } from '../setup.js';
 
 /** The story that begins in a state: all that is in stable storage is stated. */

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceSubject } from '../../../../src/topics/replication/page/subject.js';
-import { EVERY_FAULT, randomSchedule } from '../../../../src/topics/replication/search/schedule.js';
+import { EVERY_FAULT } from '../../../../src/topics/replication/search/schedule.js';
 import { traceOf } from '../../../../src/topics/replication/trace/trace-of.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';
 import { draws, law } from '../../../law.js';
+import { randomSchedule } from '../search/random-schedule.js';
 import { CLUSTER } from '../setup.js';
 import { paxos, recording } from './log.js';
 

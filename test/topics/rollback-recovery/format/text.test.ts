@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../../../../src/topics/rollback-recovery/format/read.js';
-import { formatRun, runToJson } from '../../../../src/topics/rollback-recovery/format/write.js';
+import { formatRun } from '../../../../src/topics/rollback-recovery/format/write.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';
 import { draws, law } from '../../../law.js';
 import { aCase } from '../runs.js';
 import { readIn, runIn } from './run-in.js';
+import { runToJson } from './run-to-json.js';
 
 /** Messages are numbered as a reader meets them, so runs are compared as they are written. */
 async function rewritten(text: string): Promise<string> {
