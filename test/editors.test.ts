@@ -43,6 +43,6 @@ test('the editor grammars highlight every token of each file format', async () =
   for (const text of [chain, proof, run, windows]) expect(text).toMatch(/^sameview\//m);
   expect(uncoloured('windows', windows).trim()).toBe('');
   expect(uncoloured('chain', chain).trim()).toBe('');
-  expect(uncoloured('proof', proof + files('proofs', '.proof')).trim()).toBe('');
+  expect(uncoloured('proof', proof + files('examples/lemmas', '.proof')).trim()).toBe('');
   expect(uncoloured('run', run + files('scenarios', '.run')).trim()).toBe('');
 });

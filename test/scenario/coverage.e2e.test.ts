@@ -93,7 +93,7 @@ describe('scenarios without an argument', () => {
   });
 
   test.each(['mine.proof', 'week3/mine.proof'])('replays the proof with lemmas %s', (path) => {
-    const proof = `# expect: rejected\n${readFileSync('proofs/by-hand.proof', 'utf8')}`;
+    const proof = `# expect: rejected\n${readFileSync('examples/lemmas/by-hand.proof', 'utf8')}`;
     const { exit, text } = runIn(folderWith({ [path]: proof }), 'scenarios');
     expect([exit, text]).toEqual([1, expect.stringContaining('mine.proof')]);
   });

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const LIMIT_SECONDS = 3;
 
-for (const proof of ['proofs/by-hand.proof', 'proofs/shorter.proof']) {
+for (const proof of ['examples/lemmas/by-hand.proof', 'examples/lemmas/shorter.proof']) {
   const command = `bin/sameview.js draw ${proof} -n 8 -f 6 --format svg`.split(' ');
   const start = performance.now();
   const figure = execFileSync(process.execPath, command, { cwd: ROOT, stdio: 'pipe' });

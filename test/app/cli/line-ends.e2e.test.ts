@@ -14,7 +14,7 @@ const INPUT = /\.(chain|proof|simplices|windows|run|json|ndjson|log)$/;
 const isManifest = (file: string) => /scenario\.json$|^[^/]+\/[^/]+\.json$/.test(file);
 
 /** Every input that comes with the project and is text in UTF-8. */
-const inputs = ['scenarios', 'proofs'].map((folder) => ({
+const inputs = ['scenarios', 'examples/lemmas'].map((folder) => ({
   folder,
   files: readdirSync(`${ROOT}${folder}`, { recursive: true, encoding: 'utf8' })
     .filter((file) => INPUT.test(file) && isUtf8(readFileSync(`${ROOT}${folder}/${file}`)))

@@ -11,7 +11,12 @@ describe.each([
   ['link.no-witness', EARLY_INPUT, '--levels', /α_0\^0 +≁ +β_0\^0/],
   ['link.witness-faulty', chain('n=4 f=1 first=1\nα_j^i ~p_{i+1} α_{j+1}^i'), '', /≁p1 +α_1\^0/],
   ['chain.not-connected', chain('n=4 f=1 rounds=2\nα_j^i ≈ β_j^i'), '', /≁ .*No chain/s],
-  ['witness', readFileSync('proofs/shorter.proof', 'utf8'), '-n 3 -f 2 -r 2', /≁.*not a\slink/s],
+  [
+    'witness',
+    readFileSync('examples/lemmas/shorter.proof', 'utf8'),
+    '-n 3 -f 2 -r 2',
+    /≁.*not a\slink/s,
+  ],
 ])('a false statement (%#)', (code, stdin, options, figure) => {
   test('is drawn as its failing instance, and keeps its error', async () => {
     const { exit, stdout, stderr } = await sameview(`draw - ${options}`, { stdin });

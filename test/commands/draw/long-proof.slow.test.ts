@@ -30,24 +30,24 @@ test.each([
 });
 
 test('only the textbook’s method gets its induction, and each lemma is named', async () => {
-  const byHand = (await draw('proofs/by-hand.proof -n 4 -f 2')).stdout;
+  const byHand = (await draw('examples/lemmas/by-hand.proof -n 4 -f 2')).stdout;
   expect(byHand).toMatch(/Step 1.*\(lemma quiet_at_last\).*Step 2.*\(lemma quiet\).*By induction/s);
-  expect(await rowsOf('proofs/shorter.proof -n 4 -f 2')).not.toMatch(/induction|f\+2/);
+  expect(await rowsOf('examples/lemmas/shorter.proof -n 4 -f 2')).not.toMatch(/induction|f\+2/);
 });
 
 test('a lemma’s calls are enough to check a repetition in a very long proof', async () => {
-  expect(await rowsOf('proofs/shorter.proof -n 8 -f 6')).toMatch(
+  expect(await rowsOf('examples/lemmas/shorter.proof -n 8 -f 6')).toMatch(
     /undo steps 1–6.*repeat for the other/,
   );
 });
 
 test('a long proof that undoes its lemma by another method is not said to undo it', async () => {
-  const lemmas = readFileSync('proofs/by-hand.proof', 'utf8').replace(
+  const lemmas = readFileSync('examples/lemmas/by-hand.proof', 'utf8').replace(
     /undo quiet\(p\) from round 1/,
     'undo silence(p) from round 1',
   );
   const other = /lemma silence.*(?=theorem:)/s.exec(
-    readFileSync('proofs/shorter.proof', 'utf8'),
+    readFileSync('examples/lemmas/shorter.proof', 'utf8'),
   )![0];
   const rows = await rowsOf('- -n 6 -f 4', lemmas.replace('theorem:', `${other}theorem:`));
   expect(rows).toMatch(/Step 8\. Restore p5 from round 1/);
@@ -55,7 +55,7 @@ test('a long proof that undoes its lemma by another method is not said to undo i
 });
 
 test('a lemma about two processes has a row of its own', async () => {
-  const lemmas = readFileSync('proofs/by-hand.proof', 'utf8').split('theorem:')[0];
+  const lemmas = readFileSync('examples/lemmas/by-hand.proof', 'utf8').split('theorem:')[0];
   const rest = `lemma tell_only(p, c) from round k:
   from: nobody fails
   to: p reaches c in round k and c is silent from round k+1
@@ -77,14 +77,16 @@ theorem:
   );
 });
 
-test.each(['', 'proofs/by-hand.proof', 'proofs/shorter.proof', 'test/compat/files/textbook.proof'])(
-  'the figure of "%s" for two crashes fits a float with a caption',
-  async (file) => {
-    const { stdout, stderr } = await draw(`${file} -n 4 -f 2 --format tikz`);
-    expect(0.75 * Number(/useasboundingbox.*,(.*)\)/.exec(stdout)![1])).toBeLessThan(525.1);
-    expect(stderr).toMatch(/^note: .*folds.*--strip 0\.\.\d+\n$/);
-  },
-);
+test.each([
+  '',
+  'examples/lemmas/by-hand.proof',
+  'examples/lemmas/shorter.proof',
+  'test/compat/files/textbook.proof',
+])('the figure of "%s" for two crashes fits a float with a caption', async (file) => {
+  const { stdout, stderr } = await draw(`${file} -n 4 -f 2 --format tikz`);
+  expect(0.75 * Number(/useasboundingbox.*,(.*)\)/.exec(stdout)![1])).toBeLessThan(525.1);
+  expect(stderr).toMatch(/^note: .*folds.*--strip 0\.\.\d+\n$/);
+});
 
 test.each(['-n 4 -f 2 --width 8cm', '-n 5 -f 3', '-n 6 -f 4'])(
   '%s is too tall, and names a way out',
@@ -164,6 +166,6 @@ test('the plan in Mermaid ends in the contradiction', async () => {
 });
 
 test('an outline titles a detour by the change that lasts', async () => {
-  const { stdout } = await draw('proofs/shorter.proof -n 4 -f 2 --outline');
+  const { stdout } = await draw('examples/lemmas/shorter.proof -n 4 -f 2 --outline');
   expect(stdout).toMatch(/lose p0→p3 in round 1 +3\n.*lose p3→p1 in round 2 +1\n/);
 });

@@ -18,7 +18,7 @@ const PAGES: readonly (readonly [line: string, hash: string, stdin?: string])[] 
   ['explore -n 3 -f 1 --problem broadcast', 'link=2'],
   ['explore -', '', `${HEADER}\n000 p0@1-p2\n~p1 100 p0@1-p2\n`],
   ['explore -', '', `${HEADER}\n000\n≈ 100 p0@1\n`],
-  ['explore proofs/shorter.proof -n 3 -f 1', 'link=2'],
+  ['explore examples/lemmas/shorter.proof -n 3 -f 1', 'link=2'],
   [`explore ${BYZANTINE}`, ''],
   ['explore -', '', (await sameview(`generate ${BYZANTINE}`)).stdout],
   ["explore --algorithm floodset -n 3 -f 1 -r 1 --run '011 p0@1:p1'", ''],

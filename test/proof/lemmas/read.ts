@@ -11,7 +11,7 @@ import { resolve } from '../../../src/proof/lemmas/resolve.js';
 import { textbookProof } from '../../../src/proof/lemmas/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
 
-const PROOFS = fileURLToPath(new URL('../../../proofs/', import.meta.url));
+const PROOFS = fileURLToPath(new URL('../../../examples/lemmas/', import.meta.url));
 
 /** A proof with every kind of statement, which proves nothing. */
 export const everything = readFileSync(new URL('everything.proof', import.meta.url), 'utf8');

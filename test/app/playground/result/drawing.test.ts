@@ -7,7 +7,10 @@ import { slowTest } from '../../../law.js';
 
 const files = {
   'a.chain': 'n=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n',
-  'a.proof': readFileSync(new URL('../../../../proofs/by-hand.proof', import.meta.url), 'utf8'),
+  'a.proof': readFileSync(
+    new URL('../../../../examples/lemmas/by-hand.proof', import.meta.url),
+    'utf8',
+  ),
 };
 
 async function outputOf(commands: ReturnType<typeof exploreCommands>) {

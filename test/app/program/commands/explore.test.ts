@@ -75,7 +75,7 @@ describe('explore', () => {
   });
 
   test('a proof file is shown as the chain that it expands to for the given n and f', async () => {
-    const proof = 'explore proofs/by-hand.proof';
+    const proof = 'explore examples/lemmas/by-hand.proof';
     expect(await subject(`${proof} -n 4 -f 2`)).toMatchObject({
       from: 0,
       model: { n: 4, f: 2 },
