@@ -1,14 +1,17 @@
 /* The stages (`stage.ts`) that run executions one at a time, without merging them. */
 
 import type { Execution } from '../../../../kernel/model/execution.js';
+import type { Model } from '../../../../kernel/model/model.js';
+import { PackedExecution } from '../../../../kernel/model/packed-execution.js';
+import { Views } from '../../../../kernel/set-agreement/views.js';
 import type { Work } from '../../../../support/work.js';
-import { AlgorithmFaultError, outcomeOf } from '../../algorithm/fault.js';
+import { AlgorithmFaultError, nondeterminism, outcomeOf } from '../../algorithm/fault.js';
+import type { Outcome } from '../../algorithm/outcome.js';
 import { type Counterexample, counterexample } from '../../algorithm/property.js';
 import { adversaryOf, sampledExecutions } from '../../engine/adversary/adversaries.js';
 import { editedAttacks } from '../../engine/adversary/byzantine/random-attacks.js';
 import { isDeterministic } from '../../engine/runtime/side-effects.js';
 import { suggestCounterexample } from './approximate.js';
-import { DecisionsByView } from './decisions-by-view.js';
 import type { OneByOneStage, RandomStage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
 import { sufficientList, violatedInSearch } from './subject.js';
@@ -86,7 +89,7 @@ export function* runInTurn(
   const { model, effects, recorder } = simulator;
   // A failure pattern does not determine the views if messages are forged.
   const tracksViews = comparesViews && !isDeterministic(effects) && !adversaryOf(model).forging;
-  const decisionsByView = tracksViews ? new DecisionsByView(model) : undefined;
+  const compareDecisions = tracksViews ? decisionComparer(model) : undefined;
   let tried = 0;
   recorder.noteTried(tried);
   for (const execution of executions) {
@@ -94,10 +97,31 @@ export function* runInTurn(
     const outcome = outcomeOf(simulator.run(execution));
     recorder.noteTried(++tried);
     yield tried;
-    const fault = decisionsByView?.record(outcome);
-    if (fault) throw new AlgorithmFaultError(fault);
+    compareDecisions?.(outcome);
     const found = counterexample(outcome, problem);
     if (found) return { found, tried };
   }
   return { tried, isComplete: true };
+}
+
+/**
+ * Returns a function that compares each outcome with the earlier ones. Equal views must lead to
+ * equal decisions, or else the algorithm uses information that no message carried, and the function
+ * throws an `AlgorithmFaultError`.
+ */
+export function decisionComparer(model: Model): (outcome: Outcome) => void {
+  const views = new Views();
+  const pattern = new PackedExecution(model);
+  const firstOutcomes = new Map<number, Outcome>();
+
+  return (outcome) => {
+    pattern.load(outcome.execution);
+    for (const [process, view] of views.of(pattern, outcome.execution.inputs).entries()) {
+      if (view === undefined) continue;
+      const first = firstOutcomes.get(view);
+      const fault = first && nondeterminism(first, outcome, [process]);
+      if (fault) throw new AlgorithmFaultError(fault);
+      if (!first) firstOutcomes.set(view, outcome);
+    }
+  };
 }

@@ -7,8 +7,9 @@ import { FAILURES } from '../../../../../src/model/failures/failure-kinds.js';
 import type { Algorithm } from '../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import { floodmin } from '../../../../../src/topics/algorithms/algorithm/bundled/crash/floodmin.js';
 import { hastyFloodset } from '../../../../../src/topics/algorithms/algorithm/bundled/incorrect/hasty-floodset.js';
+import { AlgorithmFaultError } from '../../../../../src/topics/algorithms/algorithm/fault.js';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
-import { DecisionsByView } from '../../../../../src/topics/algorithms/analyses/stages/decisions-by-view.js';
+import { decisionComparer } from '../../../../../src/topics/algorithms/analyses/stages/one-by-one.js';
 import { adversaryOf } from '../../../../../src/topics/algorithms/engine/adversary/adversaries.js';
 import { randomExecutions } from '../../../../../src/topics/algorithms/engine/adversary/executions/random.js';
 import { anExecution } from '../../../../arbitraries.js';
@@ -69,9 +70,9 @@ const someExecutions = aProvableModel.chain((model) =>
 );
 
 law([someExecutions], { numRuns: draws(300) })(
-  'DecisionsByView flags exactly the processes that decide differently on the same view',
+  'an outcome is a fault exactly if a process decides differently on the same view',
   ({ model, executions, odd }) => {
-    const [ledger, names] = [new DecisionsByView(model), new Names()];
+    const [compare, names] = [decisionComparer(model), new Names()];
     const seen = new Map<number, number>();
     for (const execution of executions) {
       const views = viewsOf(execution, model.rounds, names).at(-1)!;
@@ -85,9 +86,9 @@ law([someExecutions], { numRuns: draws(300) })(
         (view, p) =>
           view !== undefined && (seen.get(view) ?? decisions[p]!.value) !== decisions[p]!.value,
       );
-      const fault = ledger.record({ execution, decisions });
-      expect(fault !== undefined).toBe(isOdd);
-      if (premise(isOdd)) return;
+      const comparing = () => compare({ execution, decisions });
+      if (premise(isOdd)) return expect(comparing).toThrow(AlgorithmFaultError);
+      comparing();
       for (const [p, view] of views.entries())
         if (view !== undefined) seen.set(view, decisions[p]!.value);
     }
