@@ -1,10 +1,14 @@
 import { type Answer, combineAnswers, listedAnswers, timed } from '../../report/answer.js';
 import { GENERATED } from '../../report/chain/check-answer.js';
 import type { Context } from '../framework/host/context.js';
-import type { OrByzantine } from '../model/model-of.js';
-import { type FoundProof, findProof } from '../proof/find-proof.js';
+import { findProof } from '../proof/find-proof.js';
 import { assertNoWaitingInput, withUnreadInputNote } from '../proof/standard-input.js';
-import { type CheckedProof, type CheckedProofs, checkOneSize } from './checkers.js';
+import {
+  type CheckedProof,
+  type CheckedProofs,
+  checkOneSize,
+  type ProofToCheck,
+} from './checkers.js';
 import {
   attemptEach,
   distinctErrors,
@@ -15,7 +19,6 @@ import {
 import { listInputs, type ProofInputs } from './inputs/list-inputs.js';
 import { withUnchecked } from './inputs/unchecked-files.js';
 import { type CheckOptions, type CheckRequest, requestOf } from './request.js';
-import type { Requirement } from './requirement.js';
 
 /**
  * The command `check`, which the library calls too.
@@ -52,7 +55,7 @@ export async function checkInputs(
     throw firstError.error;
   }
   const isGenerated = answers.some(({ reports }) => reports[0]?.file === GENERATED);
-  if (isGenerated && request.requirement.strategy === undefined) {
+  if (isGenerated && request.goal.strategy === undefined) {
     // A program may have been slow to write, so its socket is looked at once more.
     await assertNoWaitingInput(context);
   }
@@ -76,8 +79,8 @@ async function checkEach(
   { paths, errors, isGiven }: ProofInputs,
   request: CheckRequest,
 ): Promise<readonly (CheckedProofs | InputError)[]> {
-  const { requirement } = request;
-  if (requirement.isForMerge) {
+  const { goal } = request;
+  if (goal.isForMerge) {
     // A saved result must be about everything that the user has named.
     if (errors.length > 0) {
       return [];
@@ -89,7 +92,7 @@ async function checkEach(
 
   const check = (path: string | undefined): Promise<CheckedProofs> =>
     timed(async () => {
-      const proof = await findProof(context, 'check', path, requirement, paths);
+      const proof = await findProof(context, 'check', path, goal, paths);
       return checkProof(context, proof, request);
     });
   const task = { doing: 'checked', unit: 'files' };
@@ -99,7 +102,7 @@ async function checkEach(
 /** Checks a proof for its one size, or for each size of a range. @throws CommandError */
 export async function checkProof(
   context: Context,
-  proof: FoundProof<OrByzantine<Requirement>>,
+  proof: ProofToCheck,
   request: CheckRequest,
 ): Promise<CheckedProof> {
   if (request.range) {

@@ -5,24 +5,24 @@ import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { sketchAnswer } from '../../report/chain/sketch.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { CheckerAnswer } from './checker-answer.js';
-import type { VerdictSettings } from './request.js';
-import type { Requirement } from './requirement.js';
+import type { CheckGoal } from './goal.js';
+import type { CheckerSettings } from './request.js';
 
 /** Returns the answer for a chain in which no step is known to be false. */
 export function describeChain(
   file: InputFile,
   checked: Exclude<CheckedChain, RejectedChain>,
   verdict: FinalVerdict,
-  requirement: Requirement,
-  { why, hints, hasGoals = false }: VerdictSettings,
+  goal: CheckGoal,
+  { why, hints, hasGoals = false }: CheckerSettings,
 ): CheckerAnswer {
   const { statements, first } = checked;
 
   switch (checked.status) {
     case 'proof':
     case 'unfinished': {
-      const { shard, question } = requirement;
-      const required = metRequirement(requirement, verdict);
+      const { shard, question } = goal;
+      const required = metRequirement(goal, verdict);
       const proven = { ...checked.verdict, shard, question, statements, hasGoals, required };
       const answer = provenAnswer(file.name, proven, first, why, hints);
       const decision = { kind: 'accepted', model: checked.model, statements, proven } as const;
@@ -37,7 +37,7 @@ export function describeChain(
 
 /** Names what the user has required of a valid chain, unless it has to prove the bound as well. */
 function metRequirement(
-  { from, to, minLinks, shard }: Requirement,
+  { from, to, minLinks, shard }: CheckGoal,
   { shortfalls }: FinalVerdict,
 ): ProvenChain['required'] {
   if (shard || shortfalls.some(({ kind }) => kind === 'ends')) {

@@ -8,8 +8,8 @@ import { Reading } from '../../support/input/reading.js';
 import type { InputFile } from '../framework/input/input.js';
 import { renumberingOf } from '../proof/renumbering.js';
 import { type Blame, withExtraHint } from './blame.js';
+import type { CheckGoal } from './goal.js';
 import type { CheckerSettings } from './request.js';
-import type { Requirement } from './requirement.js';
 
 export interface DiagnosedRejection extends RejectedChain {
   readonly diagnosis: Diagnosis;
@@ -21,11 +21,11 @@ export interface DiagnosedRejection extends RejectedChain {
 export async function diagnoseRejection(
   { input }: InputFile,
   checked: RejectedChain,
-  requirement: Requirement,
+  goal: CheckGoal,
   { hints }: CheckerSettings,
 ): Promise<DiagnosedRejection> {
   const diagnosis = await diagnosisOf(checked, hints, renumberingOf(checked));
-  const optionBlame = await blameOption(diagnosis, input, requirement);
+  const optionBlame = await blameOption(diagnosis, input, goal);
   if (optionBlame === undefined) {
     return { ...checked, diagnosis };
   }
@@ -46,9 +46,9 @@ export async function diagnoseRejection(
 async function blameOption(
   diagnosis: Diagnosis,
   input: Input,
-  requirement: Requirement,
+  goal: CheckGoal,
 ): Promise<Blame | undefined> {
-  const fixedSize = await blameFixedSize(diagnosis, requirement);
+  const fixedSize = await blameFixedSize(diagnosis, goal);
   if (fixedSize) {
     return fixedSize;
   }
@@ -63,14 +63,14 @@ async function blameOption(
     return { diagnostic: { ...diagnostic, hint: `${diagnostic.hint}, or pass -n and -f` } };
   }
 
-  const aboutStrict = isStrict ? await strictHint(shown, input, requirement) : undefined;
+  const aboutStrict = isStrict ? await strictHint(shown, input, goal) : undefined;
   return aboutStrict ? { diagnostic: withExtraHint(diagnostic, aboutStrict) } : undefined;
 }
 
 /** Blames a range of sizes if the chain's executions have the inputs for one other size. */
 async function blameFixedSize(
   { shown, diagnostics: [diagnostic] }: Diagnosis,
-  { replacedProcesses }: Requirement,
+  { replacedProcesses }: CheckGoal,
 ): Promise<Blame | undefined> {
   const { source } = shown;
   const size = misfitLengthIn(shown);
@@ -107,11 +107,12 @@ function misfitLengthIn(checked: CheckedChain): number | undefined {
 async function strictHint(
   chain: RejectedChain,
   input: Input,
-  { isWholeBound }: Requirement,
+  { asksFor }: CheckGoal,
 ): Promise<string | undefined> {
   const [fault] = chain.faulty.faults;
   if (isForbiddenGap(fault)) {
-    return isWholeBound ? undefined : '--strict forbids gaps, unless you add --allow-gaps';
+    const isVerify = asksFor === 'finished-proof';
+    return isVerify ? undefined : '--strict forbids gaps, unless you add --allow-gaps';
   }
   if (fault.kind !== 'unreadable') {
     return undefined;

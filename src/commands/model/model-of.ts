@@ -30,14 +30,6 @@ export interface ModelOptions {
 /** The model options of a command whose input can supply those that are missing. */
 export type StatedModel = { readonly [Key in keyof ModelOptions]?: ModelOptions[Key] | undefined };
 
-/** How much of the bound a command line asks a proof for. */
-export interface WholeBoundOption {
-  /** Set by `verify`, which accepts nothing less than the whole bound. */
-  readonly isWholeBound?: boolean | undefined;
-  /** Whether a part of a proof is enough. The rounds then default to f, and not to the bound's. */
-  readonly asksForPart?: boolean | undefined;
-}
-
 /** The model options of a command that runs an algorithm. */
 export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
   readonly failures?: AlgorithmFailures | undefined;

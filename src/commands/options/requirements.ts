@@ -1,67 +1,21 @@
-import type { Claim } from '../../kernel/chain/verdict.js';
-import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { defaultRounds } from '../../model/failures/whole-bound.js';
-import { readExecution } from '../../proof/read/execution.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
-import type { ChainRequest, ChainRequirements } from '../../proof/requirements/requirements.js';
-import { Reading } from '../../support/input/reading.js';
-import { modelOf, type StatedModel, type WholeBoundOption } from '../model/model-of.js';
+import type { ChainRequirements } from '../../proof/requirements/requirements.js';
+import { type Goal, isPartEnough } from '../../proof/verdict/goal.js';
+import { modelOf, type StatedModel } from '../model/model-of.js';
 import { type QuestionOptions, requiredProblem } from '../model/question.js';
-import { parseEndpoint } from './execution.js';
-
-/** Command-line requirements on a chain, besides its model. */
-export interface RequirementOptions extends QuestionOptions, WholeBoundOption {
-  /** Without it, a chain is accepted for whatever it proves. */
-  readonly claim?: Claim | undefined;
-  readonly first?: number | undefined;
-  readonly from?: string | undefined;
-  readonly to?: string | undefined;
-  readonly requireWitnesses?: true | undefined;
-  readonly minLinks?: number | undefined;
-}
-
-/** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
-export function requirementsFrom(
-  options: RequirementOptions & StatedModel,
-): Pick<ChainRequest, 'requirements' | 'ends'> {
-  const { claim, first, requireWitnesses: witnesses, minLinks: links } = options;
-  const required = modelRequirements(options);
-  const { model } = required;
-  // What the options do not say about n, f or r has to wait for the chain's own model.
-  const endpoint = (key: 'from' | 'to', own?: Model): Execution | undefined => {
-    const text = options[key];
-    if (text === undefined) return undefined;
-    const read = readExecution(text, {
-      model: model ?? {},
-      reading: new Reading(false, first),
-    });
-    const needsOwn = read.kind === 'no-execution' && read.needs !== undefined;
-    if (needsOwn && own === undefined) return undefined;
-    return parseEndpoint(text, `--${key}`, first, needsOwn ? own : model);
-  };
-  return {
-    requirements: {
-      ...required,
-      from: endpoint('from'),
-      to: endpoint('to'),
-      witnesses,
-      links,
-      claim,
-    },
-    ends: (own) => ({ from: endpoint('from', own), to: endpoint('to', own) }),
-  };
-}
 
 /** The model and the problem with which a command reads a chain file, as `check` does. */
 export function modelRequirements(
-  options: QuestionOptions & StatedModel & WholeBoundOption,
+  options: QuestionOptions & StatedModel & Pick<Goal, 'asksFor'>,
 ): ChainRequirements {
-  const leavesRoundsOpen = !options.asksForPart && options.rounds === undefined;
+  const leavesRoundsOpen = !isPartEnough(options) && options.rounds === undefined;
   const problem = requiredProblem(options);
   const model = requiredModel(options, { leavesRoundsOpen, problem });
   // By itself, -r accepts a file's rounds. In `verify` it accepts nothing, so it states a question.
-  const asksOnlyRounds = !options.isWholeBound && Object.keys(model ?? {}).join() === 'rounds';
+  const asksOnlyRounds =
+    options.asksFor !== 'finished-proof' && Object.keys(model ?? {}).join() === 'rounds';
   return {
     model,
     ...(asksOnlyRounds && { asksOnlyRounds }),

@@ -8,15 +8,11 @@ import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/expla
 import { lemmasEvidence } from '../../proof/lemmas/evidence.js';
 import type { ReadProof } from '../../proof/lemmas/format/result.js';
 import type { ProofEvidence } from '../../proof/verdict/evidence.js';
+import { type Goal, isPartEnough } from '../../proof/verdict/goal.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
-import {
-  impliedProcesses,
-  modelError,
-  type WholeBoundOption,
-  withProcessesHint,
-} from '../model/model-of.js';
+import { impliedProcesses, modelError, withProcessesHint } from '../model/model-of.js';
 
 /** The kernel's verdict on a proof with lemmas, or its error in words. */
 type CheckedLemmas = { readonly evidence: ProofEvidence } & (
@@ -53,17 +49,14 @@ export async function checkLemmas(
 }
 
 /** The options that choose the model in which a proof is checked. */
-export interface ProofModelOptions extends WholeBoundOption {
-  readonly processes?: number | undefined;
-  readonly faulty?: number | undefined;
-  readonly rounds?: number | undefined;
-}
+export type ProofModelOptions = Pick<Goal, 'processes' | 'faulty' | 'rounds' | 'asksFor'>;
 
 /** The model given by the options, or else the one that the proof declares. It may be invalid. */
 export function requestedModel(
   written: Model | undefined,
-  { processes, faulty, rounds, asksForPart }: ProofModelOptions,
+  options: ProofModelOptions,
 ): Model | undefined {
+  const { processes, faulty, rounds } = options;
   const f = faulty ?? written?.f;
   const n = processes ?? written?.n ?? impliedProcesses(f);
   if (n === undefined || f === undefined) {
@@ -71,10 +64,10 @@ export function requestedModel(
   }
 
   const usual = { n, f, rounds: f };
-  const impliedRounds = asksForPart ? f : defaultRounds(usual);
+  const impliedRounds = isPartEnough(options) ? f : defaultRounds(usual);
 
   // As for a chain, -f also asks for its rounds, so that a file cannot choose an easier question.
-  const hasOtherSize = faulty !== undefined || (!asksForPart && processes !== undefined);
+  const hasOtherSize = faulty !== undefined || (!isPartEnough(options) && processes !== undefined);
   const writtenRounds = hasOtherSize ? undefined : written?.rounds;
   return { n, f, rounds: rounds ?? writtenRounds ?? impliedRounds };
 }
@@ -104,7 +97,7 @@ export async function proofModel(
 
   const { n, f, rounds } = model;
   const hasUnusualRounds = written && written.rounds !== written.f;
-  const mayKeepRounds = options.rounds === undefined && !options.isWholeBound;
+  const mayKeepRounds = options.rounds === undefined && options.asksFor !== 'finished-proof';
   if (hasUnusualRounds && written.rounds !== rounds && mayKeepRounds) {
     const option = options.faulty === undefined ? `-n ${n}` : `-f ${f}`;
     await context.note(

@@ -40,7 +40,7 @@ export async function readForNames(
   options: QuestionOptions & Partial<ModelOptions>,
 ): Promise<CheckedChain> {
   const checked = await checkChain(input, {
-    requirements: modelRequirements({ ...options, asksForPart: true }),
+    requirements: modelRequirements({ ...options, asksFor: 'part' }),
     gaps: 'decide',
     perform: (task, work) => perform(context, task, work),
   });

@@ -23,7 +23,7 @@ export async function verifyProof(
   request: CheckRequest,
   operands: readonly string[] = [],
 ): Promise<CheckedProofs> {
-  const proof = await findProof(context, 'check', path, request.requirement, operands);
+  const proof = await findProof(context, 'check', path, request.goal, operands);
   const checked = await checkProof(context, proof, request);
   const answer = proof.file ? await withDirectivesExplained(context, proof.file, checked) : checked;
   return { ...answer, reports: checked.reports, judgements: checked.judgements };
@@ -33,5 +33,5 @@ export async function verifyProof(
 export function wholeBoundRequest(options: VerifyOptions): CheckRequest {
   const checkpoint = CHECK_OPTIONS.checkpoint.default;
   const request = requestOf({ ...options, checkpoint, claim: 'bound' });
-  return { ...request, requirement: { ...request.requirement, isWholeBound: true } };
+  return { ...request, goal: { ...request.goal, asksFor: 'finished-proof' } };
 }

@@ -11,7 +11,7 @@ import { impliedProcesses } from '../model/model-of.js';
 import { type VerifyOptions, verifyProof, wholeBoundRequest } from './verify-proof.js';
 
 /**
- * The command `verify`, which is `check` with the whole bound as its requirement.
+ * The command `verify`, which is `check` with a finished proof as its goal.
  * @throws CommandError if there is no path, or the ranges are invalid
  */
 export async function verifyProofs(

@@ -1,6 +1,6 @@
 import { checkAgain } from '../check/check-again.js';
 import type { CheckedSource } from '../check/checked-chain.js';
-import type { ChainRequest } from '../requirements/requirements.js';
+import type { RequirementOptions } from '../requirements/requirements.js';
 import { diagnosisOf } from './diagnosis.js';
 import { errorFix, type FixedError } from './error-fix.js';
 
@@ -19,6 +19,6 @@ export async function fixUnderClaim(source: CheckedSource): Promise<FixedError |
   return checked.status === 'rejected' ? errorFix(await diagnosisOf(checked), 0) : undefined;
 }
 
-function claimingBound(request: ChainRequest): ChainRequest {
-  return { ...request, requirements: { ...request.requirements, claim: 'bound' } };
+function claimingBound(options: RequirementOptions): RequirementOptions {
+  return { ...options, requirements: { ...options.requirements, claim: 'bound' } };
 }

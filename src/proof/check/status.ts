@@ -103,7 +103,7 @@ async function sketchStatus(
   const sketch = sketchOf(verdict, contents.gaps, options.shownFirst ?? contents.first);
 
   // The links that fill the gaps come from a generator, so only the kernel can confirm them.
-  if (options.gaps === 'check') {
+  if (options.gaps === 'check' || options.gaps === 'accept') {
     const tooLong = await run(options, 'checking gaps', checkFilled(sketch, options.share));
     if (tooLong) {
       return { ...contents, status: 'undecided', model, verdict, diagnostic: tooLong, sketch };

@@ -173,8 +173,8 @@ export class EditGate {
   async #askedSizes(): Promise<readonly (Baseline & { readonly standing: number })[]> {
     const { source, lines } = this.chain;
     const sizes = [];
-    for (const request of source.options.otherSizes?.() ?? []) {
-      const options = { ...source.options, ...request };
+    for (const otherSize of source.options.otherSizes?.() ?? []) {
+      const options = { ...source.options, ...otherSize };
       const checked = await this.#check(lines, options);
       const isMisfit =
         checked.status === 'rejected' && codeOf(checked.faulty.faults[0]) === 'claim.model';

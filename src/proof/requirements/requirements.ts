@@ -120,8 +120,8 @@ export function provesBoundUnder(
   return !modelFault(other) && areForcedApart(other, start, end);
 }
 
-/** What a caller asks of a chain, including requirements that depend on the chain's model. */
-export interface ChainRequest {
+/** The options of `checkChain` that give its requirements. Some depend on the chain's model. */
+export interface RequirementOptions {
   readonly requirements?: ChainRequirements | undefined;
   /** The number of processes, whichever one the text states. */
   readonly processes?: number | undefined;
@@ -136,7 +136,7 @@ export interface ChainRequest {
 }
 
 /** What the question supplies if a chain's model line lacks it. */
-export function suppliedModel({ requirements = {}, processes }: ChainRequest): SuppliedModel {
+export function suppliedModel({ requirements = {}, processes }: RequirementOptions): SuppliedModel {
   const { problem: stated, ...size } = requirements.model ?? {};
   const problem = chainProblem(stated ?? requirements.problem);
   const n = processes ?? (requirements.replacesN ? size.n : undefined);
@@ -151,7 +151,7 @@ export function suppliedModel({ requirements = {}, processes }: ChainRequest): S
 
 /** The model in which a chain is checked and the requirements on it, given its own model. */
 export function settleQuestion(
-  { requirements = {}, problemFrom, ends }: ChainRequest,
+  { requirements = {}, problemFrom, ends }: RequirementOptions,
   { model: stated, isPartial }: ChainHeader,
 ): { readonly model: Model; readonly requirements: ChainRequirements } {
   const { problem: _, ...size } = stated;

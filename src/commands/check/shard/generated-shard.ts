@@ -23,8 +23,8 @@ import { openFile } from '../../framework/input/input.js';
 import type { CheckerResult } from '../checker-answer.js';
 import { generatedResult, MANY_LINKS } from '../generated-chain.js';
 import { GeneratedLinks } from '../generated-links.js';
+import type { GeneratorGoal } from '../goal.js';
 import type { CheckerSettings, Saving } from '../request.js';
-import type { GeneratorRequirement } from '../requirement.js';
 import { readResultFile } from './result-file.js';
 
 /*
@@ -36,13 +36,13 @@ import { readResultFile } from './result-file.js';
 /** Checks a shard of a generated chain, skipping the links that an earlier run has checked. */
 export async function checkGeneratedShard(
   context: Context,
-  requirement: GeneratorRequirement,
+  goal: GeneratorGoal,
   settings: CheckerSettings,
   saving: Saving | undefined,
 ): Promise<CheckerResult> {
-  const chain = await generatedChain(context, requirement);
+  const chain = await generatedChain(context, goal);
   context.assertApplicable('generated');
-  const { strategy = 'textbook', shard = WHOLE } = requirement;
+  const { strategy = 'textbook', shard = WHOLE } = goal;
   if (strategy === 'shortest') {
     // To confirm a shard, `merge` would have to repeat the search.
     throw usageError(
@@ -54,7 +54,7 @@ export async function checkGeneratedShard(
   const stretch = { strategy, ...stretchOf(shard, length(chain.derivation)) };
   if (stretch.to - stretch.from > MANY_LINKS) {
     const { noteLongWait } = await import('../long-chain.js');
-    await noteLongWait(context, stretch.to - stretch.from, requirement);
+    await noteLongWait(context, stretch.to - stretch.from, goal);
   }
 
   const origin = { tool: version(), model: chain.model, shard, generated: stretch };
@@ -62,7 +62,7 @@ export async function checkGeneratedShard(
   const earlier =
     file && saving.resume ? await earlierProgress(context, file, origin, chain) : undefined;
   if (earlier?.kind === 'complete') {
-    return generatedResult(chain, earlier, requirement, settings);
+    return generatedResult(chain, earlier, goal, settings);
   }
 
   const links = new GeneratedLinks(chain, stretch, earlier, async () =>
@@ -81,7 +81,7 @@ export async function checkGeneratedShard(
     const { message } = explainRejection(outcome, chain.model);
     await save({ kind: 'rejected', fault: { code: outcome.fault.code, message } });
   }
-  return generatedResult(chain, outcome, requirement, settings);
+  return generatedResult(chain, outcome, goal, settings);
 }
 
 /**

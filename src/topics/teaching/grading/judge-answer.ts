@@ -71,10 +71,10 @@ export async function judgeReversedAnswer(
  */
 function isRight(chain: Omit<ChainEvidence, 'kind'>, { claim }: ChainRequirements): boolean {
   const goal = {
-    acceptsAnyEnds: claim !== 'bound',
+    asksFor: claim === 'bound' ? 'bound' : 'links',
     rounds: chain.model.rounds,
     allowsZeroRounds: true,
-  };
+  } as const;
   return judge(chainEvidence(chain), goal).word === 'accepted';
 }
 
