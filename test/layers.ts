@@ -43,14 +43,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'plan',
     'index.ts',
   ],
-  'draw/': [
-    'model',
-    'layout',
-    'render',
-    'board graph phases slots table tree',
-    'output',
-    'index.ts',
-  ],
+  'draw/': ['model', 'layout', 'render', 'board graph table', 'output', 'index.ts'],
   'topics/': ['algorithms replication rollback-recovery', 'teaching'],
   'topics/algorithms/': [
     'algorithm',

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { type FIGURE_KINDS, KIND_OPTIONS } from '../../src/draw/output/drawable.js';
+import { KIND_OPTIONS } from '../../src/draw/output/drawable.js';
 import { sameview } from '../app/cli/sameview.js';
+import type { KindName } from '../draw/output/figure-kinds.js';
 import { searchInTestProcess } from '../topics/algorithms/isolation/in-test-process.js';
 
 searchInTestProcess();
 
 const STORY = 'scenarios/replication/replicate-slides/slides.json';
-const COMMANDS: Record<keyof typeof FIGURE_KINDS, string> = {
+const COMMANDS: Record<KindName, string> = {
   diagrams: 'refute floodset -n 4 -f 2 -r 2',
   'chain-table': 'draw -n 3 -f 1 --strip 0..3',
   outline: 'draw -n 4 -f 2 --outline',

@@ -3,6 +3,7 @@ import type { Diagram } from '../../draw/model/diagram.js';
 import { h, set } from '../../explorer/browser/dom.js';
 import { Drawing } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
+import { isLog } from '../../topics/replication/page/log-subject.js';
 import { scrollDistance } from './frame-scroll.js';
 import { isRollback, latestSpot, stepDiagram, sweepingLine } from './step-diagram.js';
 
@@ -22,12 +23,11 @@ export class RunDrawing {
 
   constructor(readonly subject: AnnotatedRun) {
     // A replicated log only moves forward.
-    const isLog = subject.steps[0]?.learned !== undefined;
+    this.#isLog = isLog(subject);
     this.#drawing = new Drawing(
-      isLog ? { kept: 'has happened', undone: 'still to come' } : { kept: 'not rolled back' },
+      this.#isLog ? { kept: 'has happened', undone: 'still to come' } : { kept: 'not rolled back' },
     );
-    this.#isLog = isLog;
-    const frame = isLog ? { class: 'log-diagram', tabindex: 0, 'aria-label': 'Diagram' } : {};
+    const frame = this.#isLog ? { class: 'log-diagram', tabindex: 0, 'aria-label': 'Diagram' } : {};
     this.element = h('figure', frame, this.#drawing.element);
   }
 

@@ -4,6 +4,7 @@ import type { AnnotatedRun, RunStep } from '../../explorer/subject/subject.js';
 import type { Prefix } from '../../model/events/causal.js';
 import type { Event, Run } from '../../model/events/run.js';
 import { logPart } from '../../topics/replication/page/log-part.js';
+import { isLog } from '../../topics/replication/page/log-subject.js';
 import {
   stageDiagram,
   withoutCrashes,
@@ -12,12 +13,12 @@ import { withNames } from '../../topics/rollback-recovery/report/row-names.js';
 
 /**
  * The diagram of a recovery or a replicated log at one step. It highlights the `kept` events, which
- * have happened and are not rolled back, and marks the message that causes the step. A log, whose
- * steps have `learned`, has too many message labels, so only this step's are shown.
+ * have happened and are not rolled back, and marks the message that causes the step. A log has too
+ * many message labels, so only this step's are shown.
  */
 export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const { steps } = subject;
-  const { blamed, learned, phase, inTransit } = steps[step]!;
+  const { blamed, phase, inTransit } = steps[step]!;
   const { run, lengthsOf } = partAround(subject, step);
   const kept = lengthsOf(steps[step]!.kept);
   const drawn = withNames(stageDiagram(run, { kept, orphan: blamed }), subject.names);
@@ -26,7 +27,7 @@ export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
     const arrows = drawn.arrows.map((arrow) => afterRecovery(arrow, inTransit));
     return { ...drawn, arrows, rollbacks: [] };
   }
-  if (learned === undefined) return drawn;
+  if (!isLog(subject)) return drawn;
   const current = messagesOf(run, step === 0 ? kept : lengthsOf(steps[step - 1]!.kept), kept);
   const arrows = drawn.arrows.map((arrow) =>
     current.has(arrow.message) ? arrow : { ...arrow, label: undefined },
@@ -60,8 +61,9 @@ export function latestSpot(subject: AnnotatedRun, step: number): Spot | undefine
 }
 
 /** The part of a long log that contains a step, or else the whole run. */
-function partAround({ run, steps }: AnnotatedRun, step: number): RunExcerpt {
-  const { first, last } = logPart(steps, step);
+function partAround(subject: AnnotatedRun, step: number): RunExcerpt {
+  const { run, steps } = subject;
+  const { first, last } = logPart(subject, step);
   if (last - first === steps.length - 1) return { run, lengthsOf: (prefix) => prefix };
   return runExcerpt(run, steps[first]!.kept, steps[last]!.kept);
 }

@@ -9,6 +9,7 @@ import { explained } from '../../explorer/browser/views/glossary-panel.js';
 import { blockElement, MIN_SCALE } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun, RingSubject } from '../../explorer/subject/subject.js';
 import { list } from '../../support/text/list.js';
+import { isLog } from '../../topics/replication/page/log-subject.js';
 import { SlotView } from '../../topics/replication/page/slot-table.js';
 import { Dominoes, RunDrawing } from './run-drawing.js';
 import { stepDiagram } from './step-diagram.js';
@@ -28,7 +29,7 @@ export interface StepView {
 export function runView(subject: AnnotatedRun): StepView {
   const { run, title, steps, remarks } = subject;
   const [drawing, dominoes] = [new RunDrawing(subject), new Dominoes(subject)];
-  const slots = steps.some((it) => it.learned !== undefined) ? new SlotView(subject) : undefined;
+  const slots = isLog(subject) ? new SlotView(subject) : undefined;
   const hasDiagram = slots === undefined || run.events.some((log) => log.length > 0);
   let width: number | undefined;
   return {

@@ -10,35 +10,29 @@ import type { DrawnOutline } from '../model/outline.js';
 import type { Picture } from '../model/picture.js';
 import { withCaption } from '../model/picture.js';
 import type { Ring } from '../model/ring.js';
-import type { PhaseDiagram } from '../phases/phase-diagram.js';
-import { phaseFigure, phaseSlides } from '../phases/phase-figure.js';
-import { phaseText } from '../phases/phase-text.js';
 import { mermaid, mermaidOutline, mermaidRing } from '../render/mermaid.js';
 import { text, textOutline, textRing } from '../render/text.js';
-import { slotFigure, slotFrames } from '../slots/slot-figure.js';
-import type { SlotTables } from '../slots/slot-tables.js';
-import { slotText } from '../slots/slot-text.js';
 import { type ChainTable, type ProofTable, withTableCaption } from '../table/table.js';
 import { layOutChain, layOutProof } from '../table/table-figure.js';
 import { tableMermaid } from '../table/table-mermaid.js';
 import { tablePicture } from '../table/table-picture.js';
 import { chainSlides, tableSlides } from '../table/table-slides.js';
 import { tableText } from '../table/table-text.js';
-import type { ConfigurationTree } from '../tree/configuration-tree.js';
-import { treeFigure, treeSlides } from '../tree/tree-figure.js';
-import { treeMermaid, treeText } from '../tree/tree-text.js';
 
-/** A figure's content, without coordinates. `FIGURE_KINDS` has a row for each member. */
-export type Drawable =
-  | Picture
-  | ChainTable
-  | DrawnOutline
-  | Ring
-  | SlotTables
-  | ConfigurationTree
-  | DrawnGraph
-  | PhaseDiagram
-  | ProofTable;
+/** A figure's content, without coordinates. */
+export type Drawable = CoreFigure | TopicFigure;
+
+type CoreFigure = Picture | ChainTable | DrawnOutline | Ring | DrawnGraph | ProofTable;
+
+/** A figure that only one topic draws. `withKind` attaches its kind, which is unknown here. */
+export interface TopicFigure extends Titled {
+  readonly ownKind: FigureKind;
+}
+
+/** All that a figure's content shows to code that does not know its kind. */
+export interface Titled {
+  readonly title: string;
+}
 
 /** The options that only some kinds support. Any figure takes a title, caption, size and theme. */
 export const KIND_OPTIONS = [
@@ -58,7 +52,7 @@ export const KIND_OPTIONS = [
 ] as const;
 
 /** How one kind of figure is rendered. */
-export interface FigureKind<T = Drawable> {
+export interface FigureKind<T = Titled> {
   /** Completes the note "… has no effect on". */
   readonly noun: string;
   readonly options: readonly (typeof KIND_OPTIONS)[number][];
@@ -81,6 +75,11 @@ export interface FigureKind<T = Drawable> {
   slides(drawn: T, room: Room, style: RenderStyle): readonly Figure[];
 }
 
+/** A table with a row for each member of a union of figures. */
+export type FigureKinds<Content extends { readonly kind: string }> = {
+  readonly [Drawn in Content as Drawn['kind']]: FigureKind<Drawn>;
+};
+
 export interface RenderStyle {
   /** The maximum width, in columns for text and otherwise in figure units. */
   readonly width?: number | undefined;
@@ -89,11 +88,8 @@ export interface RenderStyle {
   readonly legendWords?: SheetOptions['legend'];
 }
 
-const PROCESS_NAMES = ['--process-names', '--first-process'] as const;
-const NAMES = [...PROCESS_NAMES, '--value-names'] as const;
-
-/** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
-const SLOTS_WIDTH_FACTOR = 1.1;
+export const PROCESS_NAME_OPTIONS = ['--process-names', '--first-process'] as const;
+export const NAME_OPTIONS = [...PROCESS_NAME_OPTIONS, '--value-names'] as const;
 
 const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   options: KIND_OPTIONS.filter((it) => it !== '--blank'),
@@ -107,9 +103,7 @@ const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   slides: (it, room, { legend }) => tableSlides(it, room, legend),
 };
 
-export const FIGURE_KINDS: {
-  readonly [Drawn in Drawable as Drawn['kind']]: FigureKind<Drawn>;
-} = {
+export const FIGURE_KINDS: FigureKinds<CoreFigure> = {
   diagrams: {
     noun: 'a space-time diagram',
     options: KIND_OPTIONS,
@@ -145,7 +139,7 @@ export const FIGURE_KINDS: {
   },
   outline: {
     noun: 'an outline',
-    options: NAMES,
+    options: NAME_OPTIONS,
     text: textOutline,
     mermaid: mermaidOutline,
     layOut: overview,
@@ -153,7 +147,7 @@ export const FIGURE_KINDS: {
   },
   ring: {
     noun: 'the ring of a Byzantine proof',
-    options: [...NAMES, '--no-caption'],
+    options: [...NAME_OPTIONS, '--no-caption'],
     withoutCaption: (it) => ({
       ...it,
       windows: it.windows.map((window) => ({ ...window, note: '' })),
@@ -163,46 +157,28 @@ export const FIGURE_KINDS: {
     layOut: (it, { width }) => ringFigure(it, width),
     slides: (it, { width }) => ringSlides(it, width),
   },
-  tree: {
-    noun: 'a configuration tree',
-    options: [...NAMES, '--no-caption', '--no-legend'],
-    withoutCaption: (it) => ({ ...it, caption: '' }),
-    text: (it, { ascii }) => treeText(it, ascii),
-    mermaid: treeMermaid,
-    // The caption is also the tree's legend.
-    layOut: (it, { width, legend }) => treeFigure(legend ? it : { ...it, caption: '' }, width),
-    slides: (it, room, { legend }) => treeSlides(legend ? it : { ...it, caption: '' }, room),
-  },
   graph: {
     noun: 'a similarity graph',
-    options: [...NAMES, '--no-caption', '--no-legend'],
+    options: [...NAME_OPTIONS, '--no-caption', '--no-legend'],
     withoutCaption: (it) => ({ ...it, caption: '' }),
     layOut: graphFigure,
     slides: (it, room, { legend }) => graphSlides(it, room, legend),
-  },
-  'slot-tables': {
-    noun: 'slot tables',
-    options: PROCESS_NAMES,
-    text: slotText,
-    layOut: (it, { width }) => slotFigure(it, width),
-    slides: (it, { width, height }) =>
-      slotFrames(it, SLOTS_WIDTH_FACTOR * width, SLOTS_WIDTH_FACTOR * height),
-  },
-  phases: {
-    noun: 'a Paxos phase diagram',
-    options: [...PROCESS_NAMES, '--no-caption', '--no-legend'],
-    showsTitle: () => true,
-    withoutCaption: (it) => ({ ...it, caption: undefined }),
-    text: phaseText,
-    layOut: phaseFigure,
-    slides: (it, room, { legend }) => phaseSlides(it, room, legend),
   },
   levels: { ...PROOF_TABLE, noun: 'the levels of a proof' },
   argument: { ...PROOF_TABLE, noun: 'the argument of a proof' },
 };
 
 export function kindOf(drawn: Drawable): FigureKind {
-  return FIGURE_KINDS[drawn.kind];
+  return 'ownKind' in drawn ? drawn.ownKind : FIGURE_KINDS[drawn.kind];
+}
+
+/** Makes a topic's figure drawable, by attaching its row in the topic's table of kinds. */
+export function withKind<Content extends Titled & { readonly kind: string }>(
+  content: Content,
+  kinds: Readonly<Record<Content['kind'], FigureKind<NoInfer<Content>>>>,
+): Content & TopicFigure {
+  const name: Content['kind'] = content.kind;
+  return { ...content, ownKind: kinds[name] };
 }
 
 function hasNoWords({ rows }: ChainTable | ProofTable): boolean {

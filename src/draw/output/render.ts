@@ -9,7 +9,13 @@ import { beamer } from '../render/beamer.js';
 import { flowchartCaption, mermaidTitle } from '../render/mermaid.js';
 import { svg } from '../render/svg.js';
 import { type TextOptions, textTitle } from '../render/text.js';
-import { type Drawable, kindOf, type RenderStyle } from './drawable.js';
+import {
+  type Drawable,
+  type FigureKind,
+  kindOf,
+  type RenderStyle,
+  type Titled,
+} from './drawable.js';
 import type { PictureFormat } from './formats.js';
 import { pagedTikz } from './paged-tikz.js';
 import { layOutForSvg, layOutForTikz, type ScalingOptions } from './scaled-figure.js';
@@ -47,7 +53,7 @@ export function render(drawable: Drawable, rendering: Rendering): string {
 /** A small table of executions has a version of its own for the text formats. */
 function versionFor(format: PictureFormat, drawable: Drawable): Drawable {
   const isText = format === 'text' || format === 'ascii';
-  if (isText && drawable.kind === 'chain-table' && drawable.inText) {
+  if (isText && 'inText' in drawable && drawable.inText) {
     return drawable.inText();
   }
   return drawable;
@@ -55,13 +61,14 @@ function versionFor(format: PictureFormat, drawable: Drawable): Drawable {
 
 /** A figure, with the title that goes above it and the caption that goes below it. */
 interface Frame extends Pick<Rendering, 'title' | 'caption'> {
-  readonly body: Drawable;
+  readonly body: Titled;
+  readonly kind: FigureKind;
 }
 
 /** Replaces a figure's own title and caption with those of the user, if there are any. */
 function framed(drawable: Drawable, rendering: Rendering): Frame {
   const kind = kindOf(drawable);
-  let body = drawable;
+  let body: Titled = drawable;
   let { title, caption } = rendering;
 
   if (title !== undefined) {
@@ -77,12 +84,12 @@ function framed(drawable: Drawable, rendering: Rendering): Frame {
   } else if (caption !== undefined) {
     body = kind.withoutCaption?.(body) ?? body;
   }
-  return { body, title, caption };
+  return { body, kind, title, caption };
 }
 
 function layOutAndExport(frame: Frame, rendering: Rendering): string {
   const { format, legend, theme } = rendering;
-  const kind = kindOf(frame.body);
+  const { kind } = frame;
   const style = { ascii: format === 'ascii', legend: legend !== false, legendWords: legend };
   const layOutAtWidth = (width?: number) =>
     inked(layOutFrame(frame, { ...style, width }), rendering);
@@ -109,7 +116,7 @@ function layOutAndExport(frame: Frame, rendering: Rendering): string {
 }
 
 function renderText(frame: Frame, style: RenderStyle, { width }: Rendering): string {
-  const kind = kindOf(frame.body);
+  const { kind } = frame;
   if (!kind.text) {
     throw new RangeError(`${kind.noun} cannot be rendered as text`);
   }
@@ -129,8 +136,7 @@ export function framedText(
   return above + body + below;
 }
 
-function renderMermaid({ body, title, caption }: Frame): string {
-  const kind = kindOf(body);
+function renderMermaid({ body, kind, title, caption }: Frame): string {
   if (!kind.mermaid) {
     throw new RangeError(`${kind.noun} cannot be rendered in Mermaid`);
   }
@@ -153,11 +159,10 @@ const MERMAID_MAX_TEXT_SIZE = 50_000;
 
 /** Renders Beamer slides. They show even a hidden title, unless the figure has no words. */
 function renderSlides(
-  { body, title, caption }: Frame,
+  { body, kind, title, caption }: Frame,
   style: RenderStyle,
   rendering: Rendering,
 ): string {
-  const kind = kindOf(body);
   const frameTitle = title ?? (kind.isWordless?.(body) ? '' : body.title);
 
   const bare = (room: Room) => kind.slides(body, room, style);
@@ -178,8 +183,8 @@ function inked(figure: Figure, { isForCopier }: Rendering): Figure {
   return isForCopier ? forCopier(figure) : figure;
 }
 
-function layOutFrame({ body, title, caption }: Frame, style: RenderStyle): Figure {
-  const bare = kindOf(body).layOut(body, style);
+function layOutFrame({ body, kind, title, caption }: Frame, style: RenderStyle): Figure {
+  const bare = kind.layOut(body, style);
   const figure = caption ? captioned(bare, caption, style.width) : bare;
   return title ? titled(figure, title, style.width) : figure;
 }

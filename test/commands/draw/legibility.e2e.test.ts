@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { FIGURE_KINDS } from '../../../src/draw/output/drawable.js';
 import { sameview } from '../../app/cli/sameview.js';
+import type { KindName } from '../../draw/output/figure-kinds.js';
 
 const STORY = 'scenarios/replication/replicate-slides/slides.json';
 const TWO_CRASHES = 'examples/slides/two-crashes.chain';
 
 /** Every kind of figure, in the sizes that the manual uses. */
-const COMMANDS: Record<keyof typeof FIGURE_KINDS, readonly string[]> = {
+const COMMANDS: Record<KindName, readonly string[]> = {
   'chain-table': [
     'draw -n 5 -f 1 --strip 3..14',
     "draw '0110 p0@1-p3' -r 2 --highlight p3",

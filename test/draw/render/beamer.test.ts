@@ -3,8 +3,6 @@ import type { Figure } from '../../../src/draw/layout/figure.js';
 import { FigureTooLarge } from '../../../src/draw/layout/figure-too-large.js';
 import { text } from '../../../src/draw/layout/items.js';
 import { beamer } from '../../../src/draw/render/beamer.js';
-import { slotFrames } from '../../../src/draw/slots/slot-figure.js';
-import { PAXOS_WORDS, slotTables } from '../../../src/topics/replication/report/slot-grid.js';
 import { slowTest } from '../../law.js';
 
 function figure(label: string, labels: number, height = 100): Figure {
@@ -32,18 +30,4 @@ slowTest('a long slide show is split into small frames that keep every overlay i
 
 test.each([figure('x', 6000), figure('x', 1, 17_000)])('a huge figure is rejected (%#)', (it) => {
   expect(() => beamer('Log', () => [it])).toThrow(FigureTooLarge);
-});
-
-function tables(servers: number) {
-  const names = Array.from({ length: servers }, (_, i) => `s${i}`);
-  const state = { kind: 'chosen', value: 'x=100' } as const;
-  const learned = Array.from({ length: 24 }, (_, i) => ({ server: 0, slot: i + 1, state }));
-  return slotTables({ title: '', names, words: PAXOS_WORDS, steps: [{ words: '', learned }] }, [0]);
-}
-
-test('a table that is too tall for a slide is laid out wider, up to a limit', () => {
-  const scale = ([it]: readonly Figure[]) => Math.min(450 / it!.width, 300 / it!.height);
-  const [tall, wide] = [slotFrames(tables(3), 450), slotFrames(tables(3), 450, 300)];
-  expect(scale(wide)).toBeGreaterThan(1.2 * scale(tall));
-  expect(() => slotFrames(tables(26), 450, 300)).toThrow('624 cells');
 });

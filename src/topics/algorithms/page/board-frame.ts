@@ -7,10 +7,10 @@ import {
 import { EARLY_DECISION_SIZE } from '../../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../../draw/board/board-layout.js';
 import { minimumSize } from '../../../draw/board/board-size.js';
-import { withValuesFitting } from '../../../draw/board/numbered-values.js';
 import { stretchOf } from '../../../draw/board/value-room.js';
 import { h, set } from '../../../explorer/browser/dom.js';
 import { BoardView, sizeOf } from '../../../explorer/browser/widgets/board-view.js';
+import { withValuesFitting } from './numbered-values.js';
 import { pinnedColumn } from './pinned-column.js';
 
 /** The width of the pinned decisions with their margin, in the board's units. */

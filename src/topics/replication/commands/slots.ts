@@ -2,11 +2,13 @@ import { CommandError, usageError } from '../../../commands/framework/command-er
 import type { OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { option } from '../../../commands/framework/declare/option.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
+import { withKind } from '../../../draw/output/drawable.js';
 import { framedText } from '../../../draw/output/render.js';
-import type { SlotHistory } from '../../../draw/slots/slot-history.js';
-import { slotText } from '../../../draw/slots/slot-text.js';
 import type { Answer } from '../../../report/answer.js';
 import { groupedCount, plural } from '../../../support/text/count.js';
+import { REPLICATION_FIGURES } from '../report/figures/figure-kinds.js';
+import type { SlotHistory } from '../report/figures/slot-history.js';
+import { slotText } from '../report/figures/slot-text.js';
 import { MAX_TABLES, slotTables } from '../report/slot-grid.js';
 import { slotColours } from '../report/story.js';
 
@@ -41,7 +43,7 @@ export function slotsAnswer(
   );
   const tables = slotTables({ ...history, steps: prefaced }, shown);
   return {
-    drawable: () => tables,
+    drawable: () => withKind(tables, REPLICATION_FIGURES),
     textHasPicture: true,
     text: (screen) => {
       const width = options.width ?? screen.width;

@@ -1,12 +1,12 @@
 import type { Figure } from '../../../draw/layout/figure.js';
-import { slotFigure } from '../../../draw/slots/slot-figure.js';
-import { cellText, type SlotTables } from '../../../draw/slots/slot-tables.js';
 import { each, fill, h, headerRow } from '../../../explorer/browser/dom.js';
 import { DownloadMenu } from '../../../explorer/browser/widgets/download.js';
 import { blockElement } from '../../../explorer/browser/widgets/drawing.js';
-import type { AnnotatedRun } from '../../../explorer/subject/subject.js';
+import { slotFigure } from '../report/figures/slot-figure.js';
+import { cellText, type SlotTables } from '../report/figures/slot-tables.js';
 import { PAXOS_WORDS, slotTables } from '../report/slot-grid.js';
 import { logPart } from './log-part.js';
+import type { LogSubject } from './log-subject.js';
 
 /** Figures are laid out for print, so they are enlarged by this factor on large screens. */
 const ZOOM = 1.25;
@@ -24,7 +24,7 @@ export class SlotView {
   #step = 0;
   #width: number | undefined;
 
-  constructor(readonly subject: AnnotatedRun) {}
+  constructor(readonly subject: LogSubject) {}
 
   show(step: number, room: number): void {
     const zoom = room < LARGE.width || window.innerHeight < LARGE.height ? 1 : ZOOM;
@@ -50,7 +50,7 @@ export class SlotView {
   #tables(): SlotTables {
     const { title, run, steps, slotWords: words = PAXOS_WORDS } = this.subject;
     const { names = run.events.map((_, p) => `p${p}`) } = this.subject;
-    const part = steps.slice(0, logPart(steps, this.#step).last + 1);
+    const part = steps.slice(0, logPart(this.subject, this.#step).last + 1);
     return slotTables({ title, names, words, steps: part }, [this.#step]);
   }
 }

@@ -1,5 +1,4 @@
-import type { SlotStep } from '../../../draw/slots/slot-history.js';
-import type { AnnotatedRun, RunStep } from '../../../explorer/subject/subject.js';
+import type { AnnotatedRun } from '../../../explorer/subject/subject.js';
 import {
   runSubject,
   type SubjectResult,
@@ -9,6 +8,7 @@ import type { Prefix } from '../../../model/events/causal.js';
 import { capitalize } from '../../../support/text/capitalize.js';
 import { count, grouped, plural } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import type { SlotStep } from '../report/figures/slot-history.js';
 import { slotsByEvent } from '../report/story-slots.js';
 import { brokenRuleText, SAFETY_WORDS, violationText } from '../report/text.js';
 import { traceConclusion } from '../report/trace-answer.js';
@@ -16,6 +16,7 @@ import { traceSlots } from '../report/trace-slots.js';
 import { recordStory, runOf } from '../story/run-of.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import type { RecordedTrace } from '../trace/recorded-trace.js';
+import type { LogSubject } from './log-subject.js';
 
 /**
  * Builds the data that a page embeds (its subject) to show a Paxos or Raft log, with one step per
@@ -26,7 +27,7 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
   const { run, names } = trace.run;
   const { title, words, steps } = traceSlots(trace, DEFAULT_NAMES);
   const lengths = [names.map(() => 0), ...trace.steps.map(({ kept }) => kept)];
-  return runSubject({
+  const log: Omit<LogSubject, 'kind'> = {
     file,
     title,
     verdict: verdictOf(trace.verdict),
@@ -36,7 +37,8 @@ export function traceSubject(trace: RecordedTrace, file: string): SubjectResult 
     slotWords: words,
     names,
     remarks: [...(trace.raft ? [] : [GUESSED]), ...(trace.verdict.remarks ?? [])],
-  });
+  };
+  return runSubject(log);
 }
 
 const GUESSED =
@@ -86,7 +88,7 @@ function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verd
 }
 
 /** `lengths` gives each server's event count after every step. */
-function logSteps(steps: readonly SlotStep[], lengths: readonly Prefix[]): readonly RunStep[] {
+function logSteps(steps: readonly SlotStep[], lengths: readonly Prefix[]): LogSubject['steps'] {
   return steps.map((it, i) => ({ learned: [], ...it, kept: lengths[i] ?? lengths.at(-1)! }));
 }
 

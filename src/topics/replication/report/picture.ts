@@ -1,6 +1,6 @@
 import { type Picture, single } from '../../../draw/model/picture.js';
+import { type TopicFigure, withKind } from '../../../draw/output/drawable.js';
 import { render } from '../../../draw/output/render.js';
-import type { PhaseDiagram } from '../../../draw/phases/phase-diagram.js';
 import { fates } from '../../../model/events/fates.js';
 import type { Event, Run } from '../../../model/events/run.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
@@ -8,6 +8,8 @@ import type { Cluster } from '../protocol/cluster.js';
 import { type Recording, recordActions } from '../protocol/run-recorder.js';
 import type { Server } from '../protocol/server.js';
 import type { Action } from '../protocol/step.js';
+import { REPLICATION_FIGURES } from './figures/figure-kinds.js';
+import type { PhaseDiagram } from './figures/phase-diagram.js';
 import { type Account, phasePicture } from './phases/phase-picture.js';
 import { transitionText } from './text.js';
 
@@ -21,8 +23,8 @@ export function messagePicture(
   recording: Recording,
   account: Account,
   { messages }: MessagesChoice,
-): PhaseDiagram | Picture {
-  if (messages !== 'all') return phasePicture(recording, account);
+): (PhaseDiagram & TopicFigure) | Picture {
+  if (messages !== 'all') return withKind(phasePicture(recording, account), REPLICATION_FIGURES);
   return runPicture(recording.run, account.title, account);
 }
 

@@ -1,15 +1,10 @@
-import type {
-  Learned,
-  SlotHistory,
-  SlotState,
-  SlotStep,
-} from '../../../draw/slots/slot-history.js';
 import type { Names } from '../../../support/text/names.js';
 import { type RaftEvent, showValue, type TraceValue } from '../trace/event.js';
 import type { RaftHistory, RaftMoment, RaftServerState } from '../trace/raft/history.js';
 import type { RaftState } from '../trace/raft/state.js';
 import { showVoters, voterSets } from '../trace/raft/voters.js';
 import type { RecordedTrace } from '../trace/recorded-trace.js';
+import type { Learned, SlotHistory, SlotState, SlotStep } from './figures/slot-history.js';
 import { loggedName } from './text.js';
 
 /*

@@ -1,10 +1,5 @@
-import type { SlotHistory, SlotState, SlotStep } from '../../../draw/slots/slot-history.js';
-import type {
-  SlotCell,
-  SlotTable,
-  SlotTables,
-  SlotWords,
-} from '../../../draw/slots/slot-tables.js';
+import type { SlotHistory, SlotState, SlotStep } from './figures/slot-history.js';
+import type { SlotCell, SlotTable, SlotTables, SlotWords } from './figures/slot-tables.js';
 
 /*
  * Builds slot tables, which show a replicated log at one moment, with a row for each server and a

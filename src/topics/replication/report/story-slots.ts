@@ -1,9 +1,3 @@
-import type {
-  Learned,
-  SlotHistory,
-  SlotState,
-  SlotStep,
-} from '../../../draw/slots/slot-history.js';
 import { plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
@@ -12,6 +6,7 @@ import type { PaxosEvent, ProposalReason } from '../protocol/reaction.js';
 import { atSlot, type Server } from '../protocol/server.js';
 import type { SafetyViolation } from '../protocol/violation.js';
 import type { Story, StoryOutcome } from '../story/story.js';
+import type { Learned, SlotHistory, SlotState, SlotStep } from './figures/slot-history.js';
 import { PAXOS_WORDS } from './slot-grid.js';
 import { stepTexts } from './story-steps.js';
 import { describeSlots, ranges, violationText } from './text.js';

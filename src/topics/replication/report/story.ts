@@ -1,4 +1,3 @@
-import { type SlotTextOptions, tableText } from '../../../draw/slots/slot-text.js';
 import { PLAIN, type Style } from '../../../report/style.js';
 import { addToGroup } from '../../../support/collections/groups.js';
 import { count, plural } from '../../../support/text/count.js';
@@ -10,6 +9,7 @@ import type { Server } from '../protocol/server.js';
 import { outcomesOf } from '../story/outcomes.js';
 import { recordStory } from '../story/run-of.js';
 import type { Story, StoryOutcome } from '../story/story.js';
+import { type SlotTextOptions, tableText } from './figures/slot-text.js';
 import { narrative } from './narrative.js';
 import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';

@@ -1,13 +1,8 @@
-import type {
-  Learned,
-  SlotHistory,
-  SlotState,
-  SlotStep,
-} from '../../../draw/slots/slot-history.js';
 import type { Names } from '../../../support/text/names.js';
 import type { WrittenEvent } from '../trace/event.js';
 import type { RecordedTrace } from '../trace/recorded-trace.js';
 import { shortName } from '../trace/trace-of.js';
+import type { Learned, SlotHistory, SlotState, SlotStep } from './figures/slot-history.js';
 import { raftSlots } from './raft-slots.js';
 import { PAXOS_WORDS } from './slot-grid.js';
 import { loggedName, traceEventText } from './text.js';

@@ -1,10 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { along } from '../../../../src/draw/layout/plane.js';
+import { type TopicFigure, withKind } from '../../../../src/draw/output/drawable.js';
 import { render } from '../../../../src/draw/output/render.js';
-import type { PhaseDiagram } from '../../../../src/draw/phases/phase-diagram.js';
-import { phaseSlides } from '../../../../src/draw/phases/phase-figure.js';
-import { hasBox, PhaseGrid } from '../../../../src/draw/phases/phase-grid.js';
+import { REPLICATION_FIGURES } from '../../../../src/topics/replication/report/figures/figure-kinds.js';
+import type { PhaseDiagram } from '../../../../src/topics/replication/report/figures/phase-diagram.js';
+import { phaseSlides } from '../../../../src/topics/replication/report/figures/phase-figure.js';
+import { hasBox, PhaseGrid } from '../../../../src/topics/replication/report/figures/phase-grid.js';
 import { adoptionsIn } from '../../../../src/topics/replication/report/phases/adoptions.js';
 import { mergePhases } from '../../../../src/topics/replication/report/phases/merge-phases.js';
 import { phasePicture } from '../../../../src/topics/replication/report/phases/phase-picture.js';
@@ -18,9 +20,10 @@ import { draws, law, premise, slowLaw } from '../../../law.js';
 import { played, SLIDES } from '../setup.js';
 import { anyStory, TAKEOVER } from './stories.js';
 
-function pictureOf(story: Story): PhaseDiagram {
+function pictureOf(story: Story): PhaseDiagram & TopicFigure {
   const found = playStory(story);
-  return phasePicture(recordStory(story, found).recording(), storyAccount(story, found, {}));
+  const recording = recordStory(story, found).recording();
+  return withKind(phasePicture(recording, storyAccount(story, found, {})), REPLICATION_FIGURES);
 }
 
 function eventsOf(story: Story) {

@@ -1,11 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { withKind } from '../../../../src/draw/output/drawable.js';
 import { render } from '../../../../src/draw/output/render.js';
-import { slotFrames } from '../../../../src/draw/slots/slot-figure.js';
-import type { SlotHistory, SlotStep } from '../../../../src/draw/slots/slot-history.js';
 import { Random } from '../../../../src/support/random.js';
 import { commandsOf } from '../../../../src/topics/replication/protocol/command.js';
 import { newServer, type Server } from '../../../../src/topics/replication/protocol/server.js';
+import { REPLICATION_FIGURES } from '../../../../src/topics/replication/report/figures/figure-kinds.js';
+import { slotFrames } from '../../../../src/topics/replication/report/figures/slot-figure.js';
+import type {
+  SlotHistory,
+  SlotStep,
+} from '../../../../src/topics/replication/report/figures/slot-history.js';
 import {
   changingSteps,
   PAXOS_WORDS,
@@ -113,7 +118,9 @@ describe('the slot tables', () => {
   test.each(['text', 'svg', 'tikz', 'beamer'] as const)('escape commands in %s', (format) => {
     const value = { text: '\u001b[2J', svg: '<b>', tikz: '\\bye', beamer: '\\bye' }[format];
     const step = { words: value, standings: [value], learned: [held(1, value, value)] };
-    const drawn = render(slotTables(historyOf(step), [1]), { format });
+    const drawn = render(withKind(slotTables(historyOf(step), [1]), REPLICATION_FIGURES), {
+      format,
+    });
     expect(drawn).toMatch(
       { text: '[2J', svg: '&#60;b&#62;', tikz: '{}bye', beamer: '{}bye' }[format],
     );
@@ -130,7 +137,7 @@ function historyOf(...steps: readonly SlotStep[]): SlotHistory {
 }
 
 function textOf(history: SlotHistory, step: number): string {
-  return render(slotTables(history, [step]), { format: 'text' });
+  return render(withKind(slotTables(history, [step]), REPLICATION_FIGURES), { format: 'text' });
 }
 
 async function logged({ header, events }: ReturnType<typeof traceOf>): Promise<SlotHistory> {

@@ -1,12 +1,14 @@
-import type { ConfigurationTree, TreeNode } from '../../../../draw/tree/configuration-tree.js';
+import { type Drawable, withKind } from '../../../../draw/output/drawable.js';
 import { type Names, processName } from '../../../../support/text/names.js';
 import type { RoundConfiguration } from '../../analyses/valence/graph.js';
 import type { Valences } from '../../analyses/valence/valence.js';
+import type { ConfigurationTree, TreeNode } from '../figures/configuration-tree.js';
+import { ALGORITHM_FIGURES } from '../figures/figure-kinds.js';
 import { coinNote, modelText } from '../refute/judgement.js';
 import { roundName, stepWords, valenceText, witnessText } from './words.js';
 
 /** The pruned tree of configurations, ready to be drawn. */
-export function valenceTree(valences: Valences, names: Names): ConfigurationTree {
+export function valenceTree(valences: Valences, names: Names): Drawable {
   const { algorithm, model, tree, proof, initial } = valences;
   const shown = tree[0]!.configurations.length;
   const sentences = [
@@ -15,7 +17,7 @@ export function valenceTree(valences: Valences, names: Names): ConfigurationTree
     shown < initial.length && `Only ${shown} of ${initial.length} inputs are shown.`,
     witnessText(valences, names) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
   ];
-  return {
+  const content: ConfigurationTree = {
     kind: 'tree',
     title: `Valences of ${algorithm}`,
     caption: sentences.filter(Boolean).join(' '),
@@ -30,6 +32,7 @@ export function valenceTree(valences: Valences, names: Names): ConfigurationTree
     })),
     relation: proof?.similar && `~${processName(names, proof.similar.witness)}`,
   };
+  return withKind(content, ALGORITHM_FIGURES);
 }
 
 function toneOf({ valence }: RoundConfiguration): TreeNode['tone'] {

@@ -1,13 +1,13 @@
+import { groupBy } from '../../../../support/collections/groups.js';
+import { DEFAULT_NAMES, type Names, processName } from '../../../../support/text/names.js';
+import type { Recording } from '../../protocol/run-recorder.js';
+import type { SafetyViolation } from '../../protocol/violation.js';
 import type {
   PhaseDiagram,
   PhaseMessage,
   PhaseStep,
   StepDetail,
-} from '../../../../draw/phases/phase-diagram.js';
-import { groupBy } from '../../../../support/collections/groups.js';
-import { DEFAULT_NAMES, type Names, processName } from '../../../../support/text/names.js';
-import type { Recording } from '../../protocol/run-recorder.js';
-import type { SafetyViolation } from '../../protocol/violation.js';
+} from '../figures/phase-diagram.js';
 import { type Adoption, adoptionsIn, reportsOf } from './adoptions.js';
 import { type MergedPhases, type MergedStep, mergePhases } from './merge-phases.js';
 import { stepDetails } from './step-details.js';

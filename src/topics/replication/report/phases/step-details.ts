@@ -1,7 +1,7 @@
-import type { StepDetail } from '../../../../draw/phases/phase-diagram.js';
 import { count, plural } from '../../../../support/text/count.js';
 import type { PrepareEvent, TraceValue } from '../../trace/event.js';
 import { shortName } from '../../trace/trace-of.js';
+import type { StepDetail } from '../figures/phase-diagram.js';
 import { slotRanges } from '../text.js';
 import { reportsOf } from './adoptions.js';
 import type { MergedStep } from './merge-phases.js';

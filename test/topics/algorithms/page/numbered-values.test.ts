@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Board } from '../../../src/draw/board/board.js';
-import { boardDiagram, boardLegend } from '../../../src/draw/board/board-diagram.js';
-import { BoardLayout } from '../../../src/draw/board/board-layout.js';
-import { withValuesFitting } from '../../../src/draw/board/numbered-values.js';
-import { compare } from '../../../src/similarity/link/comparison.js';
+import type { Board } from '../../../../src/draw/board/board.js';
+import { boardDiagram, boardLegend } from '../../../../src/draw/board/board-diagram.js';
+import { BoardLayout } from '../../../../src/draw/board/board-layout.js';
+import { compare } from '../../../../src/similarity/link/comparison.js';
+import { withValuesFitting } from '../../../../src/topics/algorithms/page/numbered-values.js';
 
 const PHONE = 350;
 const model = { n: 3, f: 1, rounds: 2 };

@@ -1,9 +1,9 @@
-import { flowedRows, padded, stack, textBlock } from '../layout/arrange.js';
-import type { Block, Figure, Item, Room } from '../layout/figure.js';
-import { box, group, line, text } from '../layout/items.js';
-import { asRows } from '../layout/pages.js';
-import { arrow, bar, contradiction, cross } from '../layout/symbols.js';
-import { measure } from '../model/label.js';
+import { flowedRows, padded, stack, textBlock } from '../../../../draw/layout/arrange.js';
+import type { Block, Figure, Item, Room } from '../../../../draw/layout/figure.js';
+import { box, group, line, text } from '../../../../draw/layout/items.js';
+import { asRows } from '../../../../draw/layout/pages.js';
+import { arrow, bar, contradiction, cross } from '../../../../draw/layout/symbols.js';
+import { measure } from '../../../../draw/model/label.js';
 import { describePhases, PHASE_KEYS, type PhaseDiagram } from './phase-diagram.js';
 import { PhaseGrid, type PhaseSpacing } from './phase-grid.js';
 import { ballotRole, phasePanel, splitColumns } from './phase-panels.js';

@@ -1,7 +1,7 @@
-import { groupBy } from '../../support/collections/groups.js';
-import type { CentredBox, Point } from '../layout/figure.js';
-import { along } from '../layout/plane.js';
-import { measure } from '../model/label.js';
+import type { CentredBox, Point } from '../../../../draw/layout/figure.js';
+import { along } from '../../../../draw/layout/plane.js';
+import { measure } from '../../../../draw/model/label.js';
+import { groupBy } from '../../../../support/collections/groups.js';
 import type { PhaseDiagram, PhaseMessage, PhaseStep } from './phase-diagram.js';
 
 /** The font size in a box. */

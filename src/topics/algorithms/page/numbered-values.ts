@@ -1,6 +1,6 @@
-import type { Diagram } from '../model/diagram.js';
-import type { Board } from './board.js';
-import { leavesRoomForRound } from './board-size.js';
+import type { Board } from '../../../draw/board/board.js';
+import { leavesRoomForRound } from '../../../draw/board/board-size.js';
+import type { Diagram } from '../../../draw/model/diagram.js';
 
 /**
  * Adapts a board to a frame's width, which is in the board's units. If the values' names leave no

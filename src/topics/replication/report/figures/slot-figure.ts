@@ -1,10 +1,10 @@
-import { grouped } from '../../support/text/count.js';
-import { flow, flowedRows, padded, row, stack } from '../layout/arrange.js';
-import type { Block, Figure, Item, Point } from '../layout/figure.js';
-import { FigureTooLarge } from '../layout/figure-too-large.js';
-import { box, text } from '../layout/items.js';
-import { asRows } from '../layout/pages.js';
-import { lines, measure } from '../model/label.js';
+import { flow, flowedRows, padded, row, stack } from '../../../../draw/layout/arrange.js';
+import type { Block, Figure, Item, Point } from '../../../../draw/layout/figure.js';
+import { FigureTooLarge } from '../../../../draw/layout/figure-too-large.js';
+import { box, text } from '../../../../draw/layout/items.js';
+import { asRows } from '../../../../draw/layout/pages.js';
+import { lines, measure } from '../../../../draw/model/label.js';
+import { grouped } from '../../../../support/text/count.js';
 import {
   describeSlots,
   type SlotCell,

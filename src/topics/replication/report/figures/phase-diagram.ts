@@ -1,4 +1,4 @@
-import { list } from '../../support/text/list.js';
+import { list } from '../../../../support/text/list.js';
 
 /**
  * A space-time diagram of a protocol that works in ballots. A step is a box on its server's line,

@@ -1,6 +1,6 @@
-import { COLOURS } from '../layout/looks.js';
-import { ASCII, UNICODE } from '../render/glyphs.js';
-import { accessible, escapeMermaid } from '../render/mermaid.js';
+import { COLOURS } from '../../../../draw/layout/looks.js';
+import { ASCII, UNICODE } from '../../../../draw/render/glyphs.js';
+import { accessible, escapeMermaid } from '../../../../draw/render/mermaid.js';
 import { type ConfigurationTree, nodeText } from './configuration-tree.js';
 
 /**

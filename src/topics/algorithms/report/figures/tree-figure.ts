@@ -1,9 +1,9 @@
-import { flow, padded, stack, textBlock } from '../layout/arrange.js';
-import type { Block, Figure, Item, Point, Role, Room } from '../layout/figure.js';
-import { box, text } from '../layout/items.js';
-import { asRows } from '../layout/pages.js';
-import { arrow } from '../layout/symbols.js';
-import { measure, lines as wrap } from '../model/label.js';
+import { flow, padded, stack, textBlock } from '../../../../draw/layout/arrange.js';
+import type { Block, Figure, Item, Point, Role, Room } from '../../../../draw/layout/figure.js';
+import { box, text } from '../../../../draw/layout/items.js';
+import { asRows } from '../../../../draw/layout/pages.js';
+import { arrow } from '../../../../draw/layout/symbols.js';
+import { measure, lines as wrap } from '../../../../draw/model/label.js';
 import { type ConfigurationTree, nodeText, type TreeNode } from './configuration-tree.js';
 
 /*

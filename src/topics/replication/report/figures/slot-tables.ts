@@ -1,4 +1,4 @@
-import { list } from '../../support/text/list.js';
+import { list } from '../../../../support/text/list.js';
 
 /**
  * Replicated logs as server-by-slot tables, one per point in time. All tables have the same rows

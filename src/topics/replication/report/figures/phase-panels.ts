@@ -1,8 +1,8 @@
-import type { Block, Item, Point, Role } from '../layout/figure.js';
-import { box, group, line, text } from '../layout/items.js';
-import { along, moved } from '../layout/plane.js';
-import { arrow, bar, contradiction, cross, dot } from '../layout/symbols.js';
-import { measure } from '../model/label.js';
+import type { Block, Item, Point, Role } from '../../../../draw/layout/figure.js';
+import { box, group, line, text } from '../../../../draw/layout/items.js';
+import { along, moved } from '../../../../draw/layout/plane.js';
+import { arrow, bar, contradiction, cross, dot } from '../../../../draw/layout/symbols.js';
+import { measure } from '../../../../draw/model/label.js';
 import type { PhaseDiagram, PhaseMessage, PhaseStep } from './phase-diagram.js';
 import { BOX_FONT, hasBox, type PhaseGrid } from './phase-grid.js';
 

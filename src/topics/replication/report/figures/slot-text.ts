@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
-import { visible } from '../../support/text/escape.js';
-import { flow } from '../layout/arrange.js';
+import { flow } from '../../../../draw/layout/arrange.js';
+import { visible } from '../../../../support/text/escape.js';
 import { type SlotCell, type SlotTable, type SlotTables, slotLegend } from './slot-tables.js';
 
 export interface SlotTextOptions {

@@ -1,6 +1,6 @@
 import stringWidth from 'fast-string-width';
-import { visible } from '../../support/text/escape.js';
-import { type TextOptions, textParagraph } from '../render/text.js';
+import { type TextOptions, textParagraph } from '../../../../draw/render/text.js';
+import { visible } from '../../../../support/text/escape.js';
 import {
   detailsText,
   PHASE_KEYS,
