@@ -3,7 +3,7 @@ import type { Diagram } from '../../draw/model/diagram.js';
 import { h, set } from '../../explorer/browser/dom.js';
 import { Drawing } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
-import { isLog } from '../../topics/replication/page/log-subject.js';
+import { isLog } from '../../topics/replication/step-page.js';
 import { scrollDistance } from './frame-scroll.js';
 import { isRollback, latestSpot, stepDiagram, sweepingLine } from './step-diagram.js';
 

@@ -3,13 +3,12 @@ import { grid, type Spot } from '../../draw/model/grid.js';
 import type { AnnotatedRun, RunStep } from '../../explorer/subject/subject.js';
 import type { Prefix } from '../../model/events/causal.js';
 import type { Event, Run } from '../../model/events/run.js';
-import { logPart } from '../../topics/replication/page/log-part.js';
-import { isLog } from '../../topics/replication/page/log-subject.js';
+import { isLog, logPart } from '../../topics/replication/step-page.js';
 import {
   stageDiagram,
+  withNames,
   withoutCrashes,
-} from '../../topics/rollback-recovery/report/rollback-diagram.js';
-import { withNames } from '../../topics/rollback-recovery/report/row-names.js';
+} from '../../topics/rollback-recovery/step-page.js';
 
 /**
  * The diagram of a recovery or a replicated log at one step. It highlights the `kept` events, which

@@ -9,8 +9,7 @@ import { explained } from '../../explorer/browser/views/glossary-panel.js';
 import { blockElement, MIN_SCALE } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun, RingSubject } from '../../explorer/subject/subject.js';
 import { list } from '../../support/text/list.js';
-import { isLog } from '../../topics/replication/page/log-subject.js';
-import { SlotView } from '../../topics/replication/page/slot-table.js';
+import { isLog, SlotView } from '../../topics/replication/step-page.js';
 import { Dominoes, RunDrawing } from './run-drawing.js';
 import { stepDiagram } from './step-diagram.js';
 /** Displays a page's subject at each step. */
