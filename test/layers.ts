@@ -62,7 +62,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'replay.ts solve',
     'index.ts',
   ],
-  'app/': ['program language-server step-page', 'cli playground', 'library'],
+  'app/': ['topics.ts', 'program language-server step-page', 'cli playground', 'library'],
 };
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */

@@ -13,16 +13,8 @@ import { statementLines } from '../../report/chain/statements.js';
 import { typedLink } from '../../report/chain/typed-link.js';
 import { PLAIN } from '../../report/style.js';
 import { variablesText } from '../../support/input/diagnostic.js';
-import { readRun } from '../../topics/rollback-recovery/format/read.js';
-import { withCrashes } from '../../topics/rollback-recovery/pattern.js';
-import { recover } from '../../topics/rollback-recovery/recovery.js';
-import {
-  EXTENT_WORDS,
-  rollbackText,
-  verdictText,
-} from '../../topics/rollback-recovery/report/text.js';
 import { lineOf, linkOf, type StepInText, stepAt, witnessRange } from './chain-text.js';
-import { formatOf, openText } from './open-text.js';
+import { type EditedFormat, formatOf, openText } from './open-text.js';
 import { runTimeSliced } from './time-slicing.js';
 
 /** Returns the hover text for a position, or null if there is none. */
@@ -33,9 +25,19 @@ export async function hover(
   kind: MarkupKind = 'markdown',
 ): Promise<Hover | null> {
   const format = await formatOf(document, signal);
-  const words = (await HOVERS[format](document, position, signal))?.trimEnd();
+  const words = (await hoverText(format, document, position, signal))?.trimEnd();
   if (words === undefined) return null;
   return { contents: { kind, value: kind === 'markdown' ? codeBlock(words) : words } };
+}
+
+async function hoverText(
+  format: EditedFormat,
+  document: TextDocument,
+  position: Position,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  if (typeof format === 'string') return HOVERS[format](document, position, signal);
+  return format.describeLine(await openText(document.getText(), signal), position.line + 1);
 }
 
 /** The fence is longer than any in the text, which may quote the document. */
@@ -50,7 +52,6 @@ function codeBlock(text: string): string {
 const HOVERS = {
   chain: chainText,
   proof: lemmaText,
-  run: rollbackOf,
   windows: doubleText,
 } as const;
 
@@ -144,31 +145,4 @@ async function doubleText(
   const members = text.match(words)!.map((it) => names.indexOf(it));
   const isWindow = members.every((it) => it in doubles);
   return isWindow ? `${hears}\nIn this window, ${describeByzantine(read.proof, members)}.` : hears;
-}
-
-/** Maximum number of rollback steps to show. */
-const MAX_STEPS = 12;
-
-/** Hovering over a process in a run shows the rollback that follows if it crashes at the end. */
-async function rollbackOf(
-  document: TextDocument,
-  { line }: Position,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  const named = await readRun(await openText(document.getText(), signal));
-  if (named.kind === 'invalid' || named.placeOf === undefined) return undefined;
-  const { placeOf } = named;
-  const process = named.run.events.findIndex(
-    (_, it) => placeOf({ process: it, index: 0 }).line === line + 1,
-  );
-  if (process < 0) return undefined;
-  const run = withCrashes(named.run, [process]);
-  const recovery = recover(run);
-  const { pattern, steps, extent } = recovery;
-  const rollbacks = steps
-    .slice(0, MAX_STEPS)
-    .map((step) => `  ${rollbackText({ ...named, run }, pattern, step)}`);
-  const more = steps.length > MAX_STEPS ? ['  …'] : [];
-  const verdict = `${EXTENT_WORDS[extent]}: ${verdictText({ ...named, run }, recovery)}`;
-  return [`If ${named.names[process]} crashes:`, ...rollbacks, ...more, verdict].join('\n');
 }

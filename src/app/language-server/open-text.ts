@@ -2,11 +2,16 @@ import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { hasSigns, proofKindOf, withDeclaredFormat } from '../../commands/proof/proof-kind.js';
 import { readableText } from '../../support/input/bytes.js';
 import { type Input, openInput } from '../../support/input/input.js';
+import { type FormatEditor, TOPICS } from '../topics.js';
 import { timeSlicedChunks } from './time-slicing.js';
 
-/** The formats that the server supports. Each name is also the file extension. */
-const EDITED_FORMATS = ['chain', 'proof', 'run', 'windows'] as const;
-export type EditedFormat = (typeof EDITED_FORMATS)[number];
+/** The formats of proofs that the server supports. Each name is also the file extension. */
+const PROOF_FORMATS = ['chain', 'proof', 'windows'] as const;
+
+const TOPIC_EDITORS = new Map(TOPICS.flatMap(({ editors = {} }) => Object.entries(editors)));
+
+/** The name of a format of proofs, or the editor of a topic's format. */
+export type EditedFormat = (typeof PROOF_FORMATS)[number] | FormatEditor;
 
 /**
  * Opens a document's text as `check` opens a file.
@@ -26,7 +31,11 @@ export async function formatOf(document: TextDocument, signal: AbortSignal): Pro
   await input.close();
 
   const name = input.format?.isDeclared ? input.format.name : namedFormat(document);
-  if (name === 'run' || name === 'windows') {
+  const loadEditor = name && TOPIC_EDITORS.get(name);
+  if (loadEditor) {
+    return loadEditor();
+  }
+  if (name === 'windows') {
     return name;
   }
 
@@ -36,7 +45,7 @@ export async function formatOf(document: TextDocument, signal: AbortSignal): Pro
 }
 
 /** A URI such as `untitled:1` has no extension, so the editor's language stands in for it. */
-function namedFormat({ uri, languageId }: TextDocument): EditedFormat | undefined {
+function namedFormat({ uri, languageId }: TextDocument): string | undefined {
   const extension = uri
     .replace(/[?#].*/s, '')
     .split('.')
@@ -44,8 +53,8 @@ function namedFormat({ uri, languageId }: TextDocument): EditedFormat | undefine
   return [extension, languageId.replace(/^sameview-/, '')].find(isEditedFormat);
 }
 
-function isEditedFormat(name: string | undefined): name is EditedFormat {
-  return EDITED_FORMATS.some((format) => format === name);
+function isEditedFormat(name: string | undefined): boolean {
+  return [...PROOF_FORMATS, ...TOPIC_EDITORS.keys()].some((format) => format === name);
 }
 
 /** The server does not check simplices, and the reader for chains says what such a file is. */

@@ -4,6 +4,7 @@ import { LSPErrorCodes } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { formatOf } from '../../../src/app/language-server/open-text.js';
 import { serve } from '../../../src/app/language-server/server.js';
+import * as runEditor from '../../../src/topics/rollback-recovery/report/editor.js';
 
 const INITIALIZE = { id: 1, method: 'initialize', params: { processId: null, capabilities: {} } };
 
@@ -53,5 +54,7 @@ test.each([
   ['file:///order.chain', 'sameview-run', 'chain'],
 ])('%s in the language %s is read as a %s', async (uri, language, format) => {
   const document = TextDocument.create(uri, language, 1, 'p0: [] a!\np1: a?\n');
-  expect(await formatOf(document, new AbortController().signal)).toBe(format);
+  expect(await formatOf(document, new AbortController().signal)).toBe(
+    format === 'run' ? runEditor : format,
+  );
 });

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { build, type Plugin } from 'esbuild';
 import { strToU8, zipSync } from 'fflate';
 import { escapeXml } from '../../../src/support/text/escape.js';
 import { BUNDLED_ALIASES } from '../../build/aliases.js';
@@ -60,11 +60,25 @@ async function bundles() {
     target: 'node20',
     external: ['vscode'],
     alias: BUNDLED_ALIASES,
+    plugins: [onlyEditors()],
     outdir: FOLDER,
     write: false,
     logLevel: 'warning',
   });
   return outputFiles;
+}
+
+/** Of what the topics load on demand, the server needs neither the commands nor the schemas. */
+function onlyEditors(): Plugin {
+  return {
+    name: 'only-editors',
+    setup({ onResolve }) {
+      onResolve({ filter: /^\.\// }, ({ kind, importer, path }) => {
+        const isTopicPart = kind === 'dynamic-import' && basename(importer) === 'topic.ts';
+        return isTopicPart && basename(path) !== 'editor.js' ? { external: true } : undefined;
+      });
+    },
+  };
 }
 
 function contentTypes(): string {

@@ -6,44 +6,41 @@ import { shardSchema } from '../../../proof/check/shard/schema.js';
 import { proofSchema } from '../../../proof/lemmas/format/schema.js';
 import { chainSchema } from '../../../proof/read/json/schema.js';
 import { scenarioSchema } from '../../../scenario/scenario.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import { jsonDocument } from '../../../support/text/json.js';
-import {
-  refutationSchema,
-  runResultSchema,
-} from '../../../topics/algorithms/report/refute/refutation-schema.js';
-import { valenceSchema } from '../../../topics/algorithms/report/valence/schema.js';
-import { replicationSchema } from '../../../topics/replication/story/story-schema.js';
-import { replicationTraceSchema } from '../../../topics/replication/trace/schema.js';
-import { runSchema } from '../../../topics/rollback-recovery/format/schema.js';
-import { assignmentSchema } from '../../../topics/teaching/tasks/assignment-schema.js';
+import { type SchemaEntry, TOPICS } from '../../topics.js';
 
-const SCHEMAS = {
-  chain: chainSchema,
-  proof: proofSchema,
-  run: runSchema,
-  replication: replicationSchema,
-  'replication-trace': replicationTraceSchema,
-  scenario: scenarioSchema,
-  assignment: assignmentSchema,
-  shard: shardSchema,
-  refutation: refutationSchema,
-  'run-result': runResultSchema,
-  valence: valenceSchema,
-} as const;
+const TOPIC_SCHEMAS = TOPICS.flatMap(({ schemas }) => schemas);
+
+const SCHEMAS: readonly SchemaEntry[] = [
+  { name: 'chain', summary: 'a chain of executions', load: async () => chainSchema },
+  { name: 'proof', summary: 'a proof made of lemmas', load: async () => proofSchema },
+  ...TOPIC_SCHEMAS.filter(({ isOutput }) => !isOutput),
+  {
+    name: 'scenario',
+    summary: 'a command line and its expected result',
+    load: async () => scenarioSchema,
+  },
+  {
+    name: 'shard',
+    summary: 'the result of checking one shard of a chain',
+    load: async () => shardSchema,
+  },
+  ...TOPIC_SCHEMAS.filter(({ isOutput }) => isOutput),
+];
+
+const NAMES = SCHEMAS.map(({ name }) => name);
+
+/** The argument's choices have "scenario" one place earlier than the list of formats has it. */
+const CHOICES = NAMES.filter((name) => name !== 'scenario').toSpliced(
+  NAMES.indexOf('scenario') - 1,
+  0,
+  'scenario',
+);
 
 const HELP = `
 Formats:
-  chain              a chain of executions
-  proof              a proof made of lemmas
-  run                a rollback-recovery run
-  replication        a replication story
-  replication-trace  one line of a Raft log or Paxos trace
-  assignment         an assignment for "worksheet" and "grade"
-  scenario           a command line and its expected result
-  shard              the result of checking one shard of a chain
-  refutation         the JSON output of "refute"
-  run-result         the JSON output of "run"
-  valence            the JSON output of "valence"
+${SCHEMAS.map(({ name, summary }) => `  ${name.padEnd(17)}  ${summary}`).join('\n')}
 
 The last three schemas allow unknown fields, because later releases may add some.`;
 
@@ -55,16 +52,12 @@ const EXAMPLES: readonly HelpExample[] = [
 export const declare: Declare = (command, _, toAction) => {
   withExamples(command, EXAMPLES)
     .description('Prints the JSON Schema (2020-12) of a file format.')
-    .addArgument(
-      new Argument('<format>', 'the format to describe').choices(
-        Object.keys(SCHEMAS) as readonly (keyof typeof SCHEMAS)[],
-      ),
-    )
+    .addArgument(new Argument('<format>', 'the format to describe').choices(CHOICES))
     .addHelpText('after', HELP)
     .action(
-      toAction(NO_RESULT, (format) => ({
+      toAction(NO_RESULT, async (format) => ({
         outcome: 'holds',
-        document: jsonDocument(SCHEMAS[format]),
+        document: jsonDocument(await itemAt(SCHEMAS, NAMES.indexOf(format)).load()),
       })),
     );
 };
