@@ -46,6 +46,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'draw/': ['model', 'layout', 'render', 'board graph table', 'output', 'index.ts'],
   'topics/': ['algorithms replication rollback-recovery', 'teaching'],
   'topics/algorithms/': [
+    'codes.ts',
+    'reported-codes.ts',
     'algorithm',
     'engine',
     'analyses',
@@ -53,6 +55,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'report',
     'page',
     'commands',
+    'topic.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [

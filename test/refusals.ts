@@ -1,18 +1,23 @@
 import { expect, test } from 'vitest';
 import { once } from '../src/support/collections/lazy.js';
-import { CODES, type Code } from '../src/support/input/codes.js';
 import type { Diagnostic, Position } from '../src/support/input/diagnostic.js';
+import { ALL_CODES, type KnownCode } from './known-code.js';
 import { slowTest } from './law.js';
 
 /** An invalid input, and its expected code and location. The title says what is wrong. */
-export type RejectionCase<Input> = readonly [title: string, input: Input, code: Code, at: string];
+export type RejectionCase<Input> = readonly [
+  title: string,
+  input: Input,
+  code: KnownCode,
+  at: string,
+];
 
 /** Rows grouped by their diagnostic code. */
-export type ByCode<Row> = Readonly<Partial<Record<Code, readonly Row[]>>>;
+export type ByCode<Row> = Readonly<Partial<Record<KnownCode, readonly Row[]>>>;
 
-export function rowsOf<Row>(table: ByCode<Row>): readonly (readonly [Code, Row])[] {
+export function rowsOf<Row>(table: ByCode<Row>): readonly (readonly [KnownCode, Row])[] {
   return Object.entries(table).flatMap(([code, rows]) =>
-    rows.map((row) => [code as Code, row] as const),
+    (rows ?? []).map((row) => [code as KnownCode, row] as const),
   );
 }
 
@@ -74,7 +79,9 @@ export function placeOf(at: Position | undefined): string {
 }
 
 /** The codes that match a pattern, but have no row. */
-export function codesWithoutRow(pattern: RegExp, codes: Iterable<string>): readonly Code[] {
+export function codesWithoutRow(pattern: RegExp, codes: Iterable<string>): readonly KnownCode[] {
   const known = new Set(codes);
-  return (Object.keys(CODES) as Code[]).filter((code) => pattern.test(code) && !known.has(code));
+  return (Object.keys(ALL_CODES) as KnownCode[]).filter(
+    (code) => pattern.test(code) && !known.has(code),
+  );
 }

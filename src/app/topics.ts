@@ -1,4 +1,6 @@
 import type { Declare } from '../commands/framework/declare/declaration.js';
+import { once } from '../support/collections/lazy.js';
+import type { CodeTable } from '../support/input/codes.js';
 import type { Diagnostic } from '../support/input/diagnostic.js';
 import type { Input } from '../support/input/input.js';
 import { ALGORITHMS } from '../topics/algorithms/topic.js';
@@ -12,12 +14,34 @@ import { TEACHING } from '../topics/teaching/topic.js';
  */
 export const TOPICS: readonly Topic[] = [ROLLBACK_RECOVERY, REPLICATION, TEACHING, ALGORITHMS];
 
+/** `explain` mixes these groups of codes with each other, after the core's first groups. */
+const GROUP_ORDER = (
+  'run log recovery spans shard merge trace bound double window simplices graph story ' +
+  'replication scenario submission answer picture algorithm'
+).split(' ');
+
+/** Loads every diagnostic code and its meaning, in the order in which `explain` lists them. */
+export const allCodes = once(async (): Promise<CodeTable> => {
+  const { CODES } = await import('../support/input/codes.js');
+  const tables = await Promise.all(TOPICS.map((topic) => topic.codes()));
+
+  // A topic's group that has no place in `GROUP_ORDER` comes last.
+  const rankOf = (code: string): number => {
+    const rank = GROUP_ORDER.indexOf(code.slice(0, code.indexOf('.')));
+    return rank < 0 && !Object.hasOwn(CODES, code) ? GROUP_ORDER.length : rank;
+  };
+  const entries = [...tables, CODES].flatMap((table) => Object.entries(table));
+  return Object.fromEntries(entries.sort(([first], [second]) => rankOf(first) - rankOf(second)));
+});
+
 /** What a topic adds to the program. Every start reads this, so it loads its code on demand. */
 interface Topic {
   readonly commands: readonly (CommandEntry & { readonly group: TopicGroup })[];
+  /** The build finds their explanations by itself, in the topic's folder `explanations/`. */
+  readonly codes: () => Promise<CodeTable>;
   readonly schemas: readonly SchemaEntry[];
   /** Why each protocol needs a rule, by the protocol's name and the rule's code. */
-  readonly reasons?: () => Promise<Readonly<Record<string, Readonly<Record<string, string>>>>>;
+  readonly reasons?: () => Promise<Readonly<Record<string, CodeTable>>>;
   /** By the format's name, which is also its file extension. */
   readonly editors?: Readonly<Record<string, () => Promise<FormatEditor>>>;
 }

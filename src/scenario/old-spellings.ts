@@ -1,4 +1,4 @@
-import { CODES } from '../support/input/codes.js';
+import type { CodeTable } from '../support/input/codes.js';
 import { isRecord } from '../support/text/json.js';
 import { commandsOf, lineOf } from './command-line.js';
 import type { ExpectedResult } from './expectation.js';
@@ -13,7 +13,7 @@ interface Recording {
  * happens when a scenario is read, so no other code knows the old spellings. What has no exact
  * equivalent is left as it is. It then counts as a changed result, which `--update` records.
  */
-export function inCurrentSpelling<S extends Recording>(scenario: S): S {
+export function inCurrentSpelling<S extends Recording>(scenario: S, codes: CodeTable): S {
   const written = commandsOf(scenario.run);
   const commands = written.map(currentCommand);
   const hasChanged = commands.some((words, index) => words !== written[index]);
@@ -21,7 +21,7 @@ export function inCurrentSpelling<S extends Recording>(scenario: S): S {
   return {
     ...scenario,
     run: hasChanged ? lineOf(commands) : scenario.run,
-    expect: currentExpectation(scenario.expect, lastCommand),
+    expect: currentExpectation(scenario.expect, lastCommand, codes),
   };
 }
 
@@ -87,20 +87,20 @@ const RENAMED_CODES: ReadonlyMap<string, string> = new Map([
   ['proof.too-long', 'proof.too-large'],
 ]);
 
-function renamedCode(code: string): string {
+function renamedCode(code: string, codes: CodeTable): string {
   const renamed =
     RENAMED_CODES.get(code) ??
     code.replace(/^complex\./, 'simplices.').replace(/^replication\./, 'trace.');
-  return Object.hasOwn(CODES, renamed) ? renamed : code;
+  return Object.hasOwn(codes, renamed) ? renamed : code;
 }
 
 /** A code that is still in use, such as `model.failures`, keeps today's meaning. */
-function currentCode(code: string): string {
-  return Object.hasOwn(CODES, code) ? code : renamedCode(code);
+function currentCode(code: string, codes: CodeTable): string {
+  return Object.hasOwn(codes, code) ? code : renamedCode(code, codes);
 }
 
-function withCurrentCodes(text: string): string {
-  return text.replace(/\b[a-z]+\.[a-z-]+/g, currentCode);
+function withCurrentCodes(text: string, codes: CodeTable): string {
+  return text.replace(/\b[a-z]+\.[a-z-]+/g, (code) => currentCode(code, codes));
 }
 
 // Fields
@@ -118,15 +118,19 @@ const FIELD_TRANSLATIONS: ReadonlyMap<string, Translation> = new Map<string, Tra
   ['valence', withProcesses],
 ]);
 
-function currentExpectation(expected: ExpectedResult, command: string): ExpectedResult {
+function currentExpectation(
+  expected: ExpectedResult,
+  command: string,
+  codes: CodeTable,
+): ExpectedResult {
   const { json, stdout, stderr } = expected;
   const translateFields = FIELD_TRANSLATIONS.get(command) ?? ((fields) => fields);
-  const translate: Translation = (fields) => translateFields(withCurrentCode(fields));
+  const translate: Translation = (fields) => translateFields(withCurrentCode(fields, codes));
   return {
     ...expected,
     ...(json !== undefined && { json: translated(json, translate) }),
-    ...(stdout && { stdout: stdout.map(withCurrentCodes) }),
-    ...(stderr && { stderr: stderr.map(withCurrentCodes) }),
+    ...(stdout && { stdout: stdout.map((text) => withCurrentCodes(text, codes)) }),
+    ...(stderr && { stderr: stderr.map((text) => withCurrentCodes(text, codes)) }),
   };
 }
 
@@ -142,13 +146,13 @@ function translated(value: unknown, translate: Translation): unknown {
 }
 
 /** A diagnostic used to have its code from the first release in `earlierCode`. */
-function withCurrentCode(fields: Fields): Fields {
+function withCurrentCode(fields: Fields, codes: CodeTable): Fields {
   const { earlierCode, ...others } = fields;
   if (typeof earlierCode === 'string') {
-    return { ...others, code: renamedCode(earlierCode) };
+    return { ...others, code: renamedCode(earlierCode, codes) };
   }
   const { code } = fields;
-  return typeof code === 'string' ? { ...fields, code: currentCode(code) } : fields;
+  return typeof code === 'string' ? { ...fields, code: currentCode(code, codes) } : fields;
 }
 
 /** A violation of agreement used to name two of its `processes` as `first` and `second`. */

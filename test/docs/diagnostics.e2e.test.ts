@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { CODES } from '../../src/support/input/codes.js';
 import { sideOf } from '../../tools/site/diff-block.js';
+import { ALL_CODES } from '../known-code.js';
 import { tool } from '../tool.js';
 import { block, commandsOf, FILE, PAGES, type Section, sectionsOf } from './explanations.js';
 import { isOfTraces, refresh } from './refresh.js';
@@ -33,7 +33,7 @@ test('every diagnostic code has a section that begins with its meaning', () => {
     const meaning = text.split('\n\n')[1]!.replace(/\s+/g, ' ').replaceAll('`', '');
     return [code, meaning.replace(/\.$/, '').toLowerCase()];
   });
-  const expected = Object.entries(CODES).filter(([code]) => !isOfTraces(code));
+  const expected = Object.entries(ALL_CODES).filter(([code]) => !isOfTraces(code));
   expect(Object.fromEntries(meanings)).toEqual(
     Object.fromEntries(expected.map(([code, meaning]) => [code, meaning.toLowerCase()])),
   );
@@ -63,7 +63,7 @@ describe.each(PAGES)('the diagnostics page %s', (page) => {
     });
     // Most examples are too small to prove the bound, so that warning counts only in its section.
     const hasCode = ({ code, text }: Section) =>
-      Object.keys(CODES).some(
+      Object.keys(ALL_CODES).some(
         (it) => text.includes(`${it}:`) && (it !== 'claim.unproven' || it === code),
       );
     expect(outputs.map(({ text }) => text).join('')).toMatch(/\w/);

@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { explanationPages } from '../../tools/build/explanations.js';
 import { sideOf } from '../../tools/site/diff-block.js';
 
-const FOLDER = new URL('../../src/support/input/explanations/', import.meta.url);
-export const PAGES = readdirSync(FOLDER).filter((file) => file !== 'README.md');
+const TEXTS = new Map(explanationPages().map(({ file, text }) => [file, text]));
+export const PAGES = [...TEXTS.keys()];
 export const FILE = /^```(text|ts|json|diff) (\S+)\n([\s\S]*?)^```$/gm;
 const COMMANDS = /^```sh\n([\s\S]*?)^```$/gm;
 
@@ -14,7 +14,7 @@ export interface Section {
 
 /** The sections of a page, completed with the files and the command that its introduction gives. */
 export function sectionsOf(page: string): readonly Section[] {
-  const [intro = '', ...sections] = readFileSync(new URL(page, FOLDER), 'utf8').split(/^## /m);
+  const [intro = '', ...sections] = (TEXTS.get(page) ?? '').split(/^## /m);
   const command = /`(sameview \w+ FILE.*?)`/.exec(intro)?.[1];
   const shared = new Map(Array.from(intro.matchAll(FILE), ([, , name, body]) => [name!, body!]));
   return sections.map((section) => {

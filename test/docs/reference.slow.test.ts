@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../src/app/program/command-list.js';
-import { CODES } from '../../src/support/input/codes.js';
 import { referencePages } from '../../tools/build/reference.js';
 import { ROOT } from '../folder.js';
+import { ALL_CODES } from '../known-code.js';
 
 const pages = await referencePages();
 
@@ -17,7 +17,7 @@ test('the site’s reference covers every command', () => {
 
 test('the site’s reference covers every diagnostic code', () => {
   const index = pages['generated/diagnostics.md']!;
-  expect(Object.keys(CODES).filter((code) => !index.includes(`\`${code}\``))).toEqual([]);
+  expect(Object.keys(ALL_CODES).filter((code) => !index.includes(`\`${code}\``))).toEqual([]);
 });
 
 test('the site’s reference links only to pages that exist', () => {

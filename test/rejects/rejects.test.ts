@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/commands/framework/host/host.js';
 import { once } from '../../src/support/collections/lazy.js';
-import { CODES, type Code } from '../../src/support/input/codes.js';
+import { ALL_CODES, type KnownCode } from '../known-code.js';
 import { testMessages } from '../refusals.js';
 import { CASES } from './cases.js';
 import { judged } from './judged.js';
@@ -64,7 +64,7 @@ testMessages(
  * that are not in a table: see generated.e2e.test.ts. For `format.other` see
  * test/app/cli/formats.e2e.test.ts, and for gaps and equations test/commands/sketch.test.ts.
  */
-const ELSEWHERE: readonly Code[] = [
+const ELSEWHERE: readonly KnownCode[] = [
   'format.conflict',
   'claim.unproven',
   'claim.few-rounds',
@@ -112,7 +112,7 @@ const OTHER_FILES: readonly string[] = [
   'spans',
 ];
 
-const codes = (Object.keys(CODES) as Code[]).filter(
+const codes = (Object.keys(ALL_CODES) as KnownCode[]).filter(
   (code) => !ELSEWHERE.includes(code) && !OTHER_FILES.includes(code.split('.')[0]!),
 );
 

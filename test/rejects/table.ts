@@ -1,4 +1,4 @@
-import type { Code } from '../../src/support/input/codes.js';
+import type { KnownCode } from '../known-code.js';
 
 /**
  * A file, and what `sameview check` must say of it. `rejected` (exit 1): it is a chain, or the
@@ -16,7 +16,7 @@ interface File {
 
 interface Refused extends File {
   readonly kind: 'rejected' | 'unfinished' | 'invalid';
-  readonly code: Code;
+  readonly code: KnownCode;
   /** `line:column`, and for JSON also `#pointer` (`#` alone: the whole value). */
   readonly at: string;
   readonly options: readonly string[];
@@ -39,13 +39,13 @@ type Text<T> = (strings: TemplateStringsArray, ...values: readonly Value[]) => T
 /** What stands in a template besides plain text. A number is a byte. */
 type Value = string | number | Uint8Array;
 
-export function invalid(code: Code, at: string, title: string): Text<Refused> {
+export function invalid(code: KnownCode, at: string, title: string): Text<Refused> {
   return (...text) => ({ kind: 'invalid', code, at, title, options: [], bytes: bytesOf(text) });
 }
 
 /** The options are those of `check`. */
 export function rejected(
-  code: Code,
+  code: KnownCode,
   at: string,
   title: string,
   ...options: readonly string[]

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
 import { readScenario } from '../../src/scenario/scenario.js';
+import { ALL_CODES } from '../known-code.js';
 
 async function read(run: string, expected: object = {}) {
-  const result = await readScenario([Buffer.from(JSON.stringify({ run, expect: expected }))]);
+  const result = await readScenario(
+    [Buffer.from(JSON.stringify({ run, expect: expected }))],
+    ALL_CODES,
+  );
   if (result.kind !== 'scenario') throw new Error(result.diagnostic.message);
   return result.scenario;
 }

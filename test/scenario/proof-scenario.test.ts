@@ -4,6 +4,7 @@ import { readProofComments } from '../../src/scenario/proof-comments.js';
 import { proofScenario } from '../../src/scenario/proof-scenario.js';
 import { readScenario } from '../../src/scenario/scenario.js';
 import { sameview } from '../app/cli/sameview.js';
+import { ALL_CODES } from '../known-code.js';
 import { law } from '../law.js';
 
 const BODY = 'sameview/chain 1\nn=3 f=1\n000\n~ 000 p0@1\n';
@@ -17,7 +18,7 @@ async function scenarioOf(text: string | Buffer, cut = 0) {
   const bytes = Buffer.from(text);
   const read = () => [bytes.subarray(0, cut), bytes.subarray(cut)];
   const comments = await readProofComments(read());
-  return comments && proofScenario('a b.chain', comments, read);
+  return comments && proofScenario('a b.chain', comments, read, ALL_CODES);
 }
 
 const VARIANTS = [
@@ -95,6 +96,6 @@ test.each([
   [{ run: 'check', expect: { code: 'claim.end' } }, '{"errors":[{"code":"claim.end"}]}'],
   [{ run: 'check', exit: 1 }, '"exit" belongs in "expect"'],
 ])('the JSON scenario %j is told the right name or place', async (json, hint) => {
-  const { diagnostic } = Object(await readScenario([Buffer.from(JSON.stringify(json))]));
+  const { diagnostic } = Object(await readScenario([Buffer.from(JSON.stringify(json))], ALL_CODES));
   expect(diagnostic.hint).toContain(hint);
 });

@@ -4,11 +4,12 @@ import { differences } from '../../src/scenario/differences.js';
 import type { PipelineResult } from '../../src/scenario/pipeline.js';
 import { expectationOf, formatScenario, updatedExpectation } from '../../src/scenario/record.js';
 import { readScenario, type Scenario } from '../../src/scenario/scenario.js';
+import { ALL_CODES } from '../known-code.js';
 import { PROOF, REJECTED, resultOf } from './results.js';
 
 function updated(earlier: Scenario['expect'], result: PipelineResult) {
   const outcome = { result, differences: differences(result, earlier), printed: '', seconds: 0 };
-  return updatedExpectation(earlier, outcome);
+  return updatedExpectation(earlier, outcome, ALL_CODES);
 }
 
 test('an update records a changed result or missing facts, and nothing if all is current', () => {
@@ -25,7 +26,7 @@ test('an update does not record a command that crashed, could not run or did not
   for (const reports of [[{ exit: 70 }], [{ exit: -1 }], [{ failure }, { exit: 1 }]])
     expect(updated({ exit: 0 }, resultOf(...reports))).toBeUndefined();
   const stopped = { differences: [], printed: '', seconds: 0 };
-  expect(updatedExpectation({ exit: 0 }, stopped)).toBeUndefined();
+  expect(updatedExpectation({ exit: 0 }, stopped, ALL_CODES)).toBeUndefined();
 });
 
 test('an update drops an outdated error code, but never a text that a person expects', () => {
@@ -58,6 +59,7 @@ test.each<[Warning['code'][], Scenario['expect'] | undefined, boolean]>([
   const warnings = codes.map((code) => ({ source: 'a', code, at: undefined, message: '' }));
   const { result } = expectationOf(
     resultOf({ warnings, otherFacts: { warnings: codes } }),
+    ALL_CODES,
     earlier,
   );
   expect(result).toEqual(isRecorded ? { warnings: codes } : undefined);
@@ -66,7 +68,7 @@ test.each<[Warning['code'][], Scenario['expect'] | undefined, boolean]>([
 test('a recorded scenario is read back whole', async () => {
   const expected = { exit: 1, result: REJECTED, json: [1], stdout: ['a'], stderr: ['b'] };
   const scenario = { title: 'T', run: 'check a', directory: '..', expect: expected };
-  expect(await readScenario([Buffer.from(formatScenario(scenario))])).toMatchObject({
+  expect(await readScenario([Buffer.from(formatScenario(scenario))], ALL_CODES)).toMatchObject({
     kind: 'scenario',
     scenario,
   });

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { readScenario } from '../../src/scenario/scenario.js';
+import { ALL_CODES } from '../known-code.js';
 
 const read = (fields: object) =>
-  readScenario([Buffer.from(JSON.stringify({ run: 'check a', expect: {}, ...fields }))]);
+  readScenario([Buffer.from(JSON.stringify({ run: 'check a', expect: {}, ...fields }))], ALL_CODES);
 
 test('a scenario’s title defaults to its command line', async () => {
   expect(await read({})).toMatchObject({ scenario: { title: 'check a' } });

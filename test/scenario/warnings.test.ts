@@ -3,6 +3,7 @@ import type { Warning } from '../../src/report/warning.js';
 import type { ExpectedResult } from '../../src/scenario/expectation.js';
 import type { ScenarioOutcome } from '../../src/scenario/replay.js';
 import { scenarioWarnings } from '../../src/scenario/warnings.js';
+import { replicationCode } from '../../src/topics/replication/codes.js';
 import { PROOF, REJECTED, resultOf, SKETCH, UNFINISHED } from './results.js';
 
 function codesOf(
@@ -77,7 +78,7 @@ test.each([
 
 test('the field that a hint suggests accepts its warning', () => {
   const outcome = {
-    result: resultOf({ warnings: [warning('trace.silent-log')] }),
+    result: resultOf({ warnings: [warning(replicationCode('trace.silent-log'))] }),
     differences: [],
   };
   const scenario = { title: '', run: 'replicate trace a', expect: { exit: 0 } };

@@ -1,15 +1,20 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-const FOLDER = 'src/support/input/explanations';
+/** The core's folder, and that of each topic. */
+const FOLDERS = ['support/input', ...readdirSync('src/topics').map((topic) => `topics/${topic}`)]
+  .map((parent) => `src/${parent}/explanations`)
+  .filter((folder) => existsSync(folder));
 
 /** The Markdown pages that explain the diagnostics. Each has one section per code. */
 export function explanationPages(): readonly { readonly file: string; readonly text: string }[] {
-  return readdirSync(FOLDER)
-    .filter((file) => file.endsWith('.md'))
-    .map((file) => ({
-      file,
-      text: readFileSync(`${FOLDER}/${file}`, 'utf8').replaceAll('\r\n', '\n'),
-    }));
+  return FOLDERS.flatMap((folder) =>
+    readdirSync(folder)
+      .filter((file) => file.endsWith('.md'))
+      .map((file) => ({
+        file,
+        text: readFileSync(`${folder}/${file}`, 'utf8').replaceAll('\r\n', '\n'),
+      })),
+  );
 }
 
 /** Each section's code, and its text after the first paragraph, which repeats the code's meaning. */

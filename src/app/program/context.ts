@@ -8,6 +8,7 @@ import { type Printer, writeNote } from '../../commands/framework/output/write-a
 import { excerptAt } from '../../report/excerpt.js';
 import { PLAIN } from '../../report/style.js';
 import { Reading } from '../../support/input/reading.js';
+import { allCodes } from '../topics.js';
 
 /** A command's context, plus the parts that only the program around the command uses. */
 export interface ProgramContext extends Context {
@@ -32,7 +33,7 @@ export interface RunningCommand {
 export function contextOf(host: CommandHost, argv: readonly string[] = []): ProgramContext {
   const { stdout: _, stderr: __, ...system } = host;
   const sources = new Sources(host.files);
-  const printer = { host, sources, unbreakable: argv, startedAt: Date.now() };
+  const printer = { host, sources, unbreakable: argv, startedAt: Date.now(), allCodes };
   const readings: ProgramContext['readings'][number][] = [];
   let optionRules = new OptionRules([]);
 

@@ -26,6 +26,7 @@ export const ALGORITHMS = {
       load: () => import('./commands/valence.js'),
     },
   ],
+  codes: async () => (await import('./codes.js')).ALGORITHM_CODES,
   schemas: [
     {
       name: 'refutation',

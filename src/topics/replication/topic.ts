@@ -8,6 +8,7 @@ export const REPLICATION = {
       load: () => import('./commands/replicate.js'),
     },
   ],
+  codes: async () => (await import('./codes.js')).REPLICATION_CODES,
   schemas: [
     {
       name: 'replication',

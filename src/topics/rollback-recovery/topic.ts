@@ -8,6 +8,7 @@ export const ROLLBACK_RECOVERY = {
       load: () => import('./commands/recover.js'),
     },
   ],
+  codes: async () => (await import('./codes.js')).RECOVERY_CODES,
   schemas: [
     {
       name: 'run',

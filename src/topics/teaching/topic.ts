@@ -15,6 +15,7 @@ export const TEACHING = {
       load: () => import('./commands/grade.js'),
     },
   ],
+  codes: async () => (await import('./codes.js')).TEACHING_CODES,
   schemas: [
     {
       name: 'assignment',

@@ -62,8 +62,9 @@ describe('verbs and nouns agree with their number', () => {
 
   slowTest('in command output in the docs, the scenarios and the error snapshots', async () => {
     const files = await Promise.all(
-      ['docs', 'scenarios', 'test', 'src/support/input/explanations'].map(async (folder) =>
-        (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`),
+      ['docs', 'scenarios', 'test', 'src/support/input/explanations', 'src/topics'].map(
+        async (folder) =>
+          (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`),
       ),
     );
     const printed = files.flat().filter((it) => /\.md$|scenario\.json$|\/words\/.*\.txt$/.test(it));

@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import { MemoryFiles } from '../../../src/commands/framework/host/memory-files.js';
 import { bytesOf, readableText } from '../../../src/support/input/bytes.js';
 import { Reading } from '../../../src/support/input/reading.js';
+import { algorithmCode } from '../../../src/topics/algorithms/codes.js';
 import type { AlgorithmTester } from '../../../src/topics/teaching/algorithms/candidate.js';
 import { listSubmittedFiles } from '../../../src/topics/teaching/commands/grade/submitted-files.js';
 import { gradingAnswer } from '../../../src/topics/teaching/gradebook/grading-answer.js';
@@ -30,7 +31,11 @@ const runTests: AlgorithmTester = async ({ main, files }) => {
   const helper = textOf(main.replace(/[^/]*$/, 'util.py'));
   const isRight = textOf(main).endsWith('# right') && helper === 'least = min';
   const status = helper === '' ? 'open' : isRight ? 'right' : 'wrong';
-  const diagnostic = { code: 'algorithm.refuted', at: undefined, message: status } as const;
+  const diagnostic = {
+    code: algorithmCode('algorithm.refuted'),
+    at: undefined,
+    message: status,
+  } as const;
   return { tests: [{ title: 'test', weight: 1, status, diagnostic }], others: [] };
 };
 

@@ -7,6 +7,7 @@ import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
 import { DEFAULT_NAMES, type Names, processName } from '../../../support/text/names.js';
+import { algorithmCode } from '../codes.js';
 import type { AlgorithmFault, Call, NotDeterministicFault, StoppedFault } from './fault.js';
 import type { SearchProgress } from './limits.js';
 import { STANDARD_PROPERTIES } from './property.js';
@@ -21,7 +22,7 @@ export function diagnoseNamed(fault: AlgorithmFault, names: Names): Diagnostic {
   const hint = [hintFor(fault) || [], fault.details ?? []].flat().map(visible).join('\n  ');
   const coin = fault.coin !== undefined && 'execution' in fault ? ` with coin ${fault.coin}` : '';
   return diagnosticOf(
-    fault.code,
+    algorithmCode(fault.code),
     undefined,
     visible(messageOf(fault, names) + coin),
     hint || undefined,

@@ -34,7 +34,6 @@ export type {
   AlgorithmExecutionFault,
   UncleanCrash,
 } from '../../../model/failures/failure-kind.js';
-export { CODES, type Code } from '../../../support/input/codes.js';
 export type {
   Algorithm,
   AnyAlgorithm,
@@ -103,6 +102,7 @@ export type {
 export type { CodeWarning, TestedCode } from '../engine/runtime/tested-code.js';
 export type { SearchExtent, SearchStop } from '../engine/search/extent.js';
 export type { EditCoverage, ForgedRound, ForgeryScope } from '../engine/search/forgeries/scope.js';
+export { CODES, type ReportedCode as Code } from '../reported-codes.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
 export type { AttemptRecord } from './plan/attempt-record.js';
 export type {

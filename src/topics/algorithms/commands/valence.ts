@@ -27,6 +27,7 @@ import { groupedCount } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { settingOf } from '../algorithm/setting.js';
 import { MAX_CONFIGURATIONS, type Valences } from '../analyses/valence/valence.js';
+import { algorithmCode } from '../codes.js';
 import { valenceIsolated } from '../isolation/isolate.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { runCommand } from '../report/refute/reproduce.js';
@@ -168,7 +169,12 @@ async function valencesOf(
     case 'no-valences': {
       const message = `the algorithm has more than ${groupedCount(limit, 'configuration')}`;
       const hint = 'use fewer processes, failures or rounds, or raise --limit';
-      const diagnostic = diagnosticOf('algorithm.too-large', undefined, message, hint);
+      const diagnostic = diagnosticOf(
+        algorithmCode('algorithm.too-large'),
+        undefined,
+        message,
+        hint,
+      );
       throw new CommandError(diagnostic, sourceOf(reference, directory));
     }
     default:

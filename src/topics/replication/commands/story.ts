@@ -12,6 +12,7 @@ import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Answer } from '../../../report/answer.js';
 import { count, groupedCount } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { replicationCode } from '../codes.js';
 import { lastSlot } from '../protocol/server.js';
 import { storyFinding } from '../report/findings.js';
 import type { MessagesChoice } from '../report/picture.js';
@@ -156,7 +157,7 @@ function assertShort({ events, servers }: StoryOutcome): void {
   const cells = events.length * servers.length * slots;
   if (cells > MAX_CELLS)
     throw new CommandError({
-      code: 'story.too-large',
+      code: replicationCode('story.too-large'),
       at: undefined,
       message: `the story is too large to show step by step (${sizeText})`,
       hint: 'omit --steps, or use --format json',

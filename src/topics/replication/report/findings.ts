@@ -2,6 +2,7 @@ import type { Finding } from '../../../report/answer.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import { grouped } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { replicationCode } from '../codes.js';
 import type { Exploration } from '../search/explore.js';
 import type { ScheduleTotals } from '../search/schedule.js';
 import type { Liveness } from '../search/stable-leader.js';
@@ -11,7 +12,11 @@ import { SAFETY_WORDS, violationText } from './text.js';
 /** Findings refer to the built-in Multi-Paxos, possibly with one rule broken. */
 const SOURCE = 'Multi-Paxos';
 
-const LIMIT = diagnosticOf('replication.incomplete', undefined, 'reached the state limit');
+const LIMIT = diagnosticOf(
+  replicationCode('replication.incomplete'),
+  undefined,
+  'reached the state limit',
+);
 
 export function explorationFinding({ states, outcome }: Exploration): Finding {
   if (outcome.kind === 'holds') return safe(`all ${grouped(states)} states are safe`);
@@ -55,11 +60,11 @@ function safe(conclusion: string) {
 }
 
 function unsafe(message: string): Diagnostic {
-  return diagnosticOf('replication.unsafe', undefined, message);
+  return diagnosticOf(replicationCode('replication.unsafe'), undefined, message);
 }
 
 function notLive(message: string): Finding {
-  return failureFinding(diagnosticOf('replication.not-live', undefined, message));
+  return failureFinding(diagnosticOf(replicationCode('replication.not-live'), undefined, message));
 }
 
 function failureFinding(diagnostic: Diagnostic): Finding {

@@ -8,6 +8,7 @@ import { groupedCount, plural } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
+import { replicationCode } from '../codes.js';
 import type { TraceVerdict } from '../trace/check.js';
 import type { TraceSummary } from '../trace/verifier.js';
 
@@ -29,7 +30,7 @@ export function traceWarnings(verdict: TraceVerdict): readonly Warning[] {
   const silentLogs = (verdict.kind === 'accepted' && verdict.silentLogs) || [];
   return silentLogs.map((source) => ({
     source,
-    ...diagnosticOf('trace.silent-log', undefined, message, hint),
+    ...diagnosticOf(replicationCode('trace.silent-log'), undefined, message, hint),
   }));
 }
 

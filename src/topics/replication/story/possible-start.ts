@@ -1,6 +1,6 @@
 import { bisect } from '../../../support/collections/bisect.js';
-import type { Code } from '../../../support/input/codes.js';
 import { list } from '../../../support/text/list.js';
+import type { ReplicationCode } from '../codes.js';
 import { type Ballot, ownerOf } from '../protocol/cluster.js';
 import { sameValue, shortValue } from '../protocol/command.js';
 import type { Vote } from '../protocol/message.js';
@@ -9,7 +9,7 @@ import { type Acceptor, haveHistory } from './vote-history.js';
 
 /** Why a state is unreachable, and which part of the state is at fault. */
 interface ImpossibleStart {
-  readonly code: Code;
+  readonly code: ReplicationCode;
   readonly at: StartPart;
   readonly message: string;
   readonly hint: string;

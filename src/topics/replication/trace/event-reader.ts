@@ -4,6 +4,7 @@ import { type Invalid, invalid, toInvalid } from '../../../support/input/diagnos
 import { locateJson } from '../../../support/input/json/located.js';
 import { type Validate, validator } from '../../../support/input/json/validate.js';
 import { quote } from '../../../support/text/json.js';
+import { replicationCode } from '../codes.js';
 import { etcdEventIn, etcdSchema } from './etcd/event.js';
 import { withVoterLog } from './etcd/vote-line.js';
 import type { TraceHeader } from './event.js';
@@ -122,7 +123,12 @@ function mappedEventError(
   if (original?.kind === 'invalid') return original;
   const wrong = validate({ kind: 'value', value: event, at: () => at })?.message ?? 'it is invalid';
   const message = `this line maps to the event "${kindOf(event)}", but ${wrong}`;
-  return invalid('trace.mapping', at, message, 'check "mapping.fields" in the header');
+  return invalid(
+    replicationCode('trace.mapping'),
+    at,
+    message,
+    'check "mapping.fields" in the header',
+  );
 }
 
 /** Event names unique to one protocol, each with the fields that confirm the match. */
@@ -165,7 +171,7 @@ function otherProtocolError(
     ? ', or "protocol":"multi-paxos" if the log only borrows Raft terms'
     : '';
   return invalid(
-    'trace.protocol',
+    replicationCode('trace.protocol'),
     { line, column },
     `${quote(name)} looks like a ${other} event, but the header is for ${declared}`,
     protocol === 'raft'

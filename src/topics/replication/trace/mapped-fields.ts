@@ -1,6 +1,7 @@
 import { type Invalid, invalid } from '../../../support/input/diagnostic.js';
 import { editDistance } from '../../../support/text/closest.js';
 import { quote } from '../../../support/text/json.js';
+import { replicationCode } from '../codes.js';
 import type { TraceHeader } from './event.js';
 import type { EventShapes } from './fields.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
@@ -57,7 +58,7 @@ export class MappedValues {
     for (const [key, line] of this.#firstMisses) {
       if (line === 'found') continue;
       return invalid(
-        'trace.mapping',
+        replicationCode('trace.mapping'),
         { line, column: 1 },
         `the mapping reads ${quote(key)} from ${quote(this.#sources[key])}, which no event has`,
         `correct it in "mapping.fields", or remove ${quote(key)} if the log has no commands`,

@@ -15,6 +15,7 @@ import { LineSplitter } from '../../../support/input/lines.js';
 import type { Reader } from '../../../support/input/reader.js';
 import { plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
+import { replicationCode } from '../codes.js';
 import { etcdVerifier } from './etcd/checker.js';
 import { etcdEventIn } from './etcd/event.js';
 import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
@@ -134,7 +135,7 @@ export class TraceReader implements Reader<ReadTrace> {
   ) {
     this.sources = new EventSources(settings.fileNames, settings.fileStarts);
     const wrong = settings.header && headerFault(settings.header);
-    if (wrong) this.#headerError = invalid(wrong.code, undefined, wrong.message);
+    if (wrong) this.#headerError = invalid(replicationCode(wrong.code), undefined, wrong.message);
     else if (settings.header) this.#begin(settings.header);
   }
 
@@ -217,7 +218,11 @@ export class TraceReader implements Reader<ReadTrace> {
     // The record is either not an event, or a malformed one.
     if (logged === undefined || 'kind' in logged) return logged;
     if (!this.#commits && (this.settings.excerpt || this.header?.excerpt))
-      return invalid('trace.protocol', { line: record.line, column: 1 }, NO_EXCERPTS);
+      return invalid(
+        replicationCode('trace.protocol'),
+        { line: record.line, column: 1 },
+        NO_EXCERPTS,
+      );
     this.#hasEvents = true;
     this.hasCommands ||= 'value' in logged.event;
     this.#mappedValues?.observe(logged.event, record.line);
@@ -252,7 +257,10 @@ export class TraceReader implements Reader<ReadTrace> {
     );
     // Such a header is well-formed, but describes an unsafe system.
     if (wrong?.code === 'trace.quorums-disjoint')
-      return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
+      return {
+        kind: 'broken',
+        diagnostic: { ...wrong, hint: TRACE_RULES['trace.quorums-disjoint'] },
+      };
     if (wrong) return toInvalid(wrong);
     this.#headerText = text;
     this.#headerJson = sortedJson(value);
@@ -310,7 +318,7 @@ export class TraceReader implements Reader<ReadTrace> {
   #verdict({ event, record, fault, others = [] }: Halt, isFullyRead: boolean): ReadTrace {
     const { code, message } = fault;
     const at = fieldPosition(record, this.#eventReader!.pathOf(event, fault.path));
-    if (!isRule(code)) return invalid(code, at, message, fault.hint);
+    if (!isRule(code)) return invalid(replicationCode(code), at, message, fault.hint);
     if (isFullyRead) this.#lateStart?.end();
     const evidence = this.#lateStart?.evidence(fault);
     if (evidence) return this.#excerptVerdict(evidence, at);
@@ -322,7 +330,7 @@ export class TraceReader implements Reader<ReadTrace> {
     return {
       kind: 'broken',
       diagnostic: diagnosticOf(
-        code,
+        replicationCode(code),
         at,
         message + (isFullyRead ? this.#silence(code) : ''),
         hint + this.#historyHint(fault, event),
@@ -347,7 +355,7 @@ export class TraceReader implements Reader<ReadTrace> {
     const { halt, verifier, history } = this.#lateStart!;
     if (halt === undefined)
       return invalid(
-        'trace.start',
+        replicationCode('trace.start'),
         at,
         `the log is an excerpt, because ${evidence}`,
         this.#excerptAdvice,
@@ -416,5 +424,5 @@ function headerDiagnostic(json: Located, missingHeaderHint: string): Diagnostic 
   const wrong = validateHeader(json);
   if (wrong) return wrong;
   const broken = headerFault(json.value as TraceHeader);
-  return broken && diagnosticOf(broken.code, json.at(broken.path), broken.message);
+  return broken && diagnosticOf(replicationCode(broken.code), json.at(broken.path), broken.message);
 }

@@ -1,6 +1,7 @@
 import type { Path } from '../../../kernel/model/model.js';
-import type { Code } from '../../../support/input/codes.js';
+import type { CoreCode } from '../../../support/input/codes.js';
 import { quote } from '../../../support/text/json.js';
+import type { ReplicationCode } from '../codes.js';
 import { TRACE_RULES } from './paxos/rules.js';
 import { RAFT_RULES } from './raft/rules.js';
 
@@ -24,7 +25,7 @@ export const INPUT_FAULTS = [
   'trace.protocol',
   'trace.order',
   'trace.start',
-] as const satisfies readonly Code[];
+] as const satisfies readonly (CoreCode | ReplicationCode)[];
 
 /** The rule that an event violates, or the reason why it cannot be checked. */
 export interface TraceFault {

@@ -2,6 +2,7 @@ import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic
 import { groupedCount } from '../../../support/text/count.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
+import { replicationCode } from '../codes.js';
 import type { TraceMapping } from './event.js';
 
 /** Maximum number of skipped event names to remember. */
@@ -56,7 +57,7 @@ export class SkippedLines {
   whyUnchecked({ event = 'event', events = {}, parser }: TraceMapping = {}): Diagnostic {
     const { line, fields } = this.#first ?? { line: this.text.first || 1, fields: [] };
     const because = (message: string, hint: string) =>
-      diagnosticOf('trace.unchecked', { line, column: 1 }, message, hint);
+      diagnosticOf(replicationCode('trace.unchecked'), { line, column: 1 }, message, hint);
     if (this.names.size > 0)
       return because(
         `no events were found because the mapping does not list ${listSome([...this.names])}`,

@@ -6,11 +6,11 @@ import { exists } from '../../../commands/framework/host/files.js';
 import { type InputFile, openFor } from '../../../commands/framework/input/input.js';
 import { assertNoOutputAmong, JoinedLogs } from '../../../commands/framework/input/joined-input.js';
 import { leadingSpaces } from '../../../support/input/bytes.js';
-import type { Code } from '../../../support/input/codes.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
 import { shellWord } from '../../../support/text/shell.js';
+import type { RecoveryCode } from '../codes.js';
 import { DECREASE_HINT } from '../format/log/entries.js';
 import { readRun } from '../format/read.js';
 import type { ParserSuggestion, ReadRun } from '../format/result.js';
@@ -89,8 +89,10 @@ export async function readNamedRun(
   return { ...result, source: name, ...(placeOf && { placeOf: (it) => logs.place(placeOf(it)) }) };
 }
 
+type OptionHelp = Partial<Record<keyof LogFileOptions, string>>;
+
 /** The options that may help with each log error, and how. */
-const HELP: Partial<Record<Code, Partial<Record<keyof LogFileOptions, string>>>> = {
+const HELP: Readonly<Record<string, OptionHelp>> = {
   'log.layout': { parser: 'describe the event format with --parser' },
   'log.no-event': { parser: 'describe the event format with --parser' },
   'log.execution': {
@@ -102,7 +104,7 @@ const HELP: Partial<Record<Code, Partial<Record<keyof LogFileOptions, string>>>>
     separator: 'use --separator if the log has several executions',
   },
   'log.unknown-event': { incomplete: 'use --incomplete if events are missing' },
-};
+} satisfies Partial<Record<RecoveryCode, OptionHelp>>;
 
 /** Adds an event pattern to a hint. It replaces the general advice to write one. */
 function withParserHint(

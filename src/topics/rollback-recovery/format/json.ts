@@ -4,6 +4,7 @@ import { documentReader } from '../../../support/input/json/document.js';
 import type { Located } from '../../../support/input/json/located.js';
 import { MAX_VALUES_IN_RUN } from '../../../support/input/json/size.js';
 import { count } from '../../../support/text/count.js';
+import { recoveryCode } from '../codes.js';
 import type { RunFault } from '../run-fault.js';
 import { complete, type RunResult, rejectRun } from './result.js';
 import { runSchema } from './schema.js';
@@ -24,13 +25,13 @@ export function readJson(bytes: Uint8Array): RunResult {
   const { names, messages, events } = json.value as RunData;
   if (events.length > MAX_PROCESSES)
     return invalid(
-      'run.processes',
+      recoveryCode('run.processes'),
       json.at(['events', MAX_PROCESSES]),
       `a run has at most ${MAX_PROCESSES} processes`,
     );
   if (names !== undefined && names.length !== events.length)
     return invalid(
-      'run.names',
+      recoveryCode('run.names'),
       json.at(['names']),
       `there are ${count(events.length, 'process')}, but ${count(names.length, 'name')}`,
     );

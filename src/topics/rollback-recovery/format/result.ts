@@ -2,6 +2,7 @@ import { type NamedRun, nameOf } from '../../../model/events/named-run.js';
 import type { Run } from '../../../model/events/run.js';
 import { type Invalid, invalid, type Position } from '../../../support/input/diagnostic.js';
 import { range } from '../../../support/text/count.js';
+import { recoveryCode } from '../codes.js';
 import { type RunFault, runFault } from '../run-fault.js';
 import { listFirst } from './notes.js';
 
@@ -41,7 +42,10 @@ export function rejectRun(
   messageName?: string,
 ): Invalid | undefined {
   const fault = runFault(run);
-  return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, naming, messageName));
+  return (
+    fault &&
+    invalid(recoveryCode(fault.code), placeOf(fault), ...explain(fault, run, naming, messageName))
+  );
 }
 
 /** Log and span readers build the messages themselves, so only an event can be at fault. */

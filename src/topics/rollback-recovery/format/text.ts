@@ -4,6 +4,7 @@ import type { TextLine } from '../../../support/input/lines.js';
 import type { Normalizer, TextGrammar } from '../../../support/input/text-reader.js';
 import { quote } from '../../../support/text/json.js';
 import { mayHaveLookalikes } from '../../../support/text/lookalike.js';
+import { recoveryCode } from '../codes.js';
 import type { RunFault } from '../run-fault.js';
 import { type LinePrefix, prefixOf } from './process-name.js';
 import { complete, type RunResult, rejectRun } from './result.js';
@@ -68,15 +69,23 @@ export class RunGrammar implements TextGrammar<RunResult> {
     const process = prefix.number ?? this.#processes.get(name) ?? this.#lines.length;
     const who = prefix.number === undefined ? name : `p${process}`;
     if (process >= MAX_PROCESSES)
-      return invalid('run.processes', at, `${who}: a run has at most ${MAX_PROCESSES} processes`);
+      return invalid(
+        recoveryCode('run.processes'),
+        at,
+        `${who}: a run has at most ${MAX_PROCESSES} processes`,
+      );
     if (this.#lines[process] !== undefined)
       return invalid(
-        'run.process-twice',
+        recoveryCode('run.process-twice'),
         at,
         `${who} is already defined on line ${this.#lines[process].line}`,
       );
     if (this.#processes.has(name))
-      return invalid('run.name-twice', at, `another process is already named ${quote(name)}`);
+      return invalid(
+        recoveryCode('run.name-twice'),
+        at,
+        `another process is already named ${quote(name)}`,
+      );
     this.#processes.set(name, process);
     this.#names[process] = name;
     this.#lines[process] = { text, line, start: prefix.length };
@@ -91,7 +100,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
       const last = this.#lines.length - 1;
       const { text, line } = this.#lines[last]!;
       return invalid(
-        'run.process-range',
+        recoveryCode('run.process-range'),
         { line, column: text.indexOf('p') + 1 },
         `p${last} is defined but p${missing} is not; number processes from 0 or 1 without gaps`,
       );
@@ -174,7 +183,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     if (number < 0) return undefined;
     const name = [...this.#messageIndexes.keys()][number];
     return invalid(
-      'run.no-receiver',
+      recoveryCode('run.no-receiver'),
       this.#messagePosition(number),
       `no process receives ${name}`,
       `name the receiver: ${name}!p1, or ${name}!-p1 if it is lost`,

@@ -3,6 +3,7 @@ import type { Answer, Finding } from '../../../report/answer.js';
 import { PLAIN, type Style } from '../../../report/style.js';
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import { count } from '../../../support/text/count.js';
+import { recoveryCode } from '../codes.js';
 import { consistencyOf, crossing, presentCut } from '../cut.js';
 import { type Checkpoint, type CheckpointPattern, patternOf } from '../pattern.js';
 import type { ZigzagPaths } from '../zigzag.js';
@@ -75,7 +76,7 @@ function orphanFault(named: NamedRun, pattern: CheckpointPattern, m: number) {
   const why = `${names[to]} has received it, but ${names[from]} has not sent it`;
   const at = placeOf?.({ process: to, index: pattern.receivedAt[m]! });
   return diagnosticOf(
-    'recovery.orphan',
+    recoveryCode('recovery.orphan'),
     at,
     `${messageText(named, pattern, m)} is an orphan: ${why}`,
   );
@@ -132,5 +133,8 @@ function zigzagFinding(source: string, named: NamedRun, found: ZigzagPaths): Fin
   );
   const index = checkpoints[checkpoint - 1];
   const at = index === undefined ? undefined : named.placeOf?.({ process, index });
-  return { source: at?.source ?? source, diagnostic: diagnosticOf('recovery.zigzag', at, words) };
+  return {
+    source: at?.source ?? source,
+    diagnostic: diagnosticOf(recoveryCode('recovery.zigzag'), at, words),
+  };
 }

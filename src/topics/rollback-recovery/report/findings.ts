@@ -5,6 +5,7 @@ import type { Style } from '../../../report/style.js';
 import { columns } from '../../../report/table.js';
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import { count } from '../../../support/text/count.js';
+import { recoveryCode } from '../codes.js';
 import type { Garbage } from '../garbage.js';
 import type { Checkpoint } from '../pattern.js';
 import { dominoSteps, type Recovery } from '../recovery.js';
@@ -165,7 +166,10 @@ export function recoveryFinding(source: string, named: NamedRun, recovery: Recov
   const words = verdictText(named, recovery);
   if (extent !== 'domino') return { source, verdict: EXTENT_WORDS[extent], conclusion: words };
   const at = named.placeOf?.(lastDomino(recovery));
-  return { source: at?.source ?? source, diagnostic: diagnosticOf('recovery.domino', at, words) };
+  return {
+    source: at?.source ?? source,
+    diagnostic: diagnosticOf(recoveryCode('recovery.domino'), at, words),
+  };
 }
 
 /** The receive event that forces a process back to its initial state. */

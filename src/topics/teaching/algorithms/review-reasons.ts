@@ -1,4 +1,4 @@
-import type { Code } from '../../../support/input/codes.js';
+import type { TeachingCode } from '../codes.js';
 import { type Marking, type ReviewCause, simpleMarking } from '../grading/grade.js';
 
 /**
@@ -103,7 +103,7 @@ export function reviewOf(cause: ReviewReason): ReviewCause {
 /** An answer that stays open for one reason. */
 export function markForReview(
   cause: ReviewReason,
-  code: Code,
+  code: TeachingCode,
   message: string,
   hint: string = REVIEW_REASONS[cause].hint,
 ): Marking {

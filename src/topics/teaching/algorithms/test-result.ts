@@ -3,7 +3,6 @@ import { failuresName } from '../../../model/failures/adversary.js';
 import { quotedNamed } from '../../../model/notation/notation.js';
 import { namesFor, valueNamesOf } from '../../../model/problem/describe.js';
 import { PLAIN } from '../../../report/style.js';
-import { CODES } from '../../../support/input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
 import { count } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
@@ -27,6 +26,8 @@ import {
   reproduceLine,
   reproductionOf,
 } from '../../algorithms/report/refute/reproduce.js';
+import { CODES } from '../../algorithms/reported-codes.js';
+import { teachingCode } from '../codes.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 import type { TestResult } from '../grading/grade.js';
 import {
@@ -137,7 +138,10 @@ function explanationOf(
   if ('rounds' in evidence) {
     const failure = `takes ${count(evidence.rounds, 'round')}`;
     const message = `the algorithm ${failure}, but the limit is ${test.maxRounds}`;
-    return { diagnostic: diagnosticOf('submission.rounds', undefined, message), failure };
+    return {
+      diagnostic: diagnosticOf(teachingCode('submission.rounds'), undefined, message),
+      failure,
+    };
   }
   switch (run.kind) {
     case 'refuted':
@@ -168,7 +172,7 @@ function explainCounterexample(
   // Without `sent`, the execution is too large to draw.
   const picture = refuted.sent && executionFigure({ ...refuted, outcome, violation }, { names });
   return {
-    diagnostic: diagnosticOf('algorithm.refuted', undefined, message),
+    diagnostic: diagnosticOf(teachingCode('algorithm.refuted'), undefined, message),
     failure: `${violates} in ${quotedNamed(outcome.execution, names)}`,
     report: renderJudgement(shown, PLAIN, {
       names,
@@ -195,7 +199,7 @@ function explainFault(
   const advice = KEEPS_USUAL_HINT.includes(fault.code) ? hint : STUDENT_HINTS[fault.code];
   return withoutFolder(directory, {
     diagnostic: diagnosticOf(code, undefined, message, advice),
-    failure: CODES[code],
+    failure: CODES[fault.code],
     report: report.map(visible).join('\n'),
   });
 }
@@ -242,5 +246,5 @@ function explainUnproven(run: Proven | NotFound, assumption: Assumption | undefi
 }
 
 function unproven(message: string): Explanation {
-  return { diagnostic: diagnosticOf('algorithm.not-proven', undefined, message) };
+  return { diagnostic: diagnosticOf(teachingCode('algorithm.not-proven'), undefined, message) };
 }

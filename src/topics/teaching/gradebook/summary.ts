@@ -1,5 +1,7 @@
 import { addToGroup, groupBy } from '../../../support/collections/groups.js';
-import { CODES } from '../../../support/input/codes.js';
+import type { CodeTable } from '../../../support/input/codes.js';
+import { CODES } from '../../algorithms/reported-codes.js';
+import { TEACHING_CODES } from '../codes.js';
 import { type Grade, pointsOf, proposedPoints } from '../grading/grade.js';
 import {
   type Gradebook,
@@ -137,8 +139,10 @@ function pointStatistics(entries: readonly Entry[]) {
   };
 }
 
+const MEANINGS: CodeTable = { ...CODES, ...TEACHING_CODES };
+
 function mistakesOf({ mistakes, faults }: Grade): readonly string[] {
-  return mistakes ?? faults('few').map(({ code }) => CODES[code].split(':')[0]!);
+  return mistakes ?? faults('few').map(({ code }) => (MEANINGS[code] ?? code).split(':')[0]!);
 }
 
 /** The students for each key. */

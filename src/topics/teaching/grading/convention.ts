@@ -1,4 +1,5 @@
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
+import { teachingCode } from '../codes.js';
 import type { Marking } from './grade.js';
 
 /*
@@ -65,6 +66,6 @@ function rankOf({ status, share = 0, proposedShare, faults }: Marking, part: Par
 }
 
 function openMarking({ tally }: Marking, doubt: string): Marking {
-  const faults = [diagnosticOf('answer.unclear', undefined, doubt)];
+  const faults = [diagnosticOf(teachingCode('answer.unclear'), undefined, doubt)];
   return { status: 'open', faults: () => faults, ...(tally && { tally }) };
 }

@@ -1,6 +1,7 @@
 import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Reading } from '../../../support/input/reading.js';
 import { quote } from '../../../support/text/json.js';
+import { teachingCode } from '../codes.js';
 import { type Attempt, isNewer, newest } from '../submissions/attempt.js';
 import { ALL_ANSWERS } from '../submissions/sections.js';
 import {
@@ -141,7 +142,7 @@ function reviewIfLineSkipped(
   if (line === undefined) return marking;
 
   const unread = diagnosticOf(
-    'answer.unclear',
+    teachingCode('answer.unclear'),
     { line: line.number, column: 1 },
     `${quote(line.text)} could not be read, and may be part of the answer`,
     'write it in the notation of the form, or start the line with # if it is a comment',

@@ -5,6 +5,7 @@ import { type Diagnostic, diagnosticOf, type Position } from '../../../support/i
 import type { Reading } from '../../../support/input/reading.js';
 import { quote } from '../../../support/text/json.js';
 import { normalizeLine } from '../../../support/text/lookalike.js';
+import { teachingCode } from '../codes.js';
 import {
   answerText,
   choiceWord,
@@ -198,7 +199,12 @@ function faultOf(
   const message = entry?.written
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);
-  return diagnosticOf(named ? 'answer.wrong' : 'answer.unclear', entry?.at, message, hint);
+  return diagnosticOf(
+    teachingCode(named ? 'answer.wrong' : 'answer.unclear'),
+    entry?.at,
+    message,
+    hint,
+  );
 }
 
 const ALL_LANGUAGES = Object.values(LANGUAGES);

@@ -1,14 +1,14 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { chainSchema } from '../../../../src/proof/read/json/schema.js';
-import type { Code } from '../../../../src/support/input/codes.js';
+import type { KnownCode } from '../../../known-code.js';
 import { testMessages } from '../../../refusals.js';
 import { CASES } from '../../../rejects/cases.js';
 import type { Case } from '../../../rejects/table.js';
 
-const WRONG_FIELD: readonly Code[] = ['format.schema', 'format.version', 'format.other'];
+const WRONG_FIELD: readonly KnownCode[] = ['format.schema', 'format.version', 'format.other'];
 
-const NOT_JSON: readonly Code[] = ['format.syntax', 'format.encoding', 'format.too-deep'];
+const NOT_JSON: readonly KnownCode[] = ['format.syntax', 'format.encoding', 'format.too-deep'];
 
 /** The document, if the fault is not in its text. */
 function documentOf(it: Case): unknown {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Code } from '../../../../src/support/input/codes.js';
 import type { Position } from '../../../../src/support/input/diagnostic.js';
 import { checkTrace } from '../../../../src/topics/replication/trace/check.js';
 import { TRACE_RULES } from '../../../../src/topics/replication/trace/paxos/rules.js';
 import { RAFT_RULES } from '../../../../src/topics/replication/trace/raft/rules.js';
 import { INPUT_FAULTS } from '../../../../src/topics/replication/trace/rule.js';
+import type { KnownCode } from '../../../known-code.js';
 import { type ByCode, rowsOf } from '../../../refusals.js';
 import { ndjson, outcome, paxos } from './log.js';
 
@@ -16,7 +16,7 @@ import { ndjson, outcome, paxos } from './log.js';
 interface Reject {
   readonly title: string;
   readonly kind: 'rejected' | 'invalid' | 'incomplete';
-  readonly code: Code;
+  readonly code: KnownCode;
   readonly at: string;
   readonly text: string;
 }
@@ -191,7 +191,7 @@ a server accepts a value for a truncated slot
 function brokenRule(row: string): Reject {
   const [, title, log, code, pointer] = /^(.+)\n([\s\S]+) => (\S+) (\S+)$/.exec(row)!;
   const place = `${log!.split(';').length + 1} ${pointer}`;
-  return { kind: 'rejected', code: code as Code, ...at(place, title!, [HEADER, log!]) };
+  return { kind: 'rejected', code: code as KnownCode, ...at(place, title!, [HEADER, log!]) };
 }
 
 /** Logs that are not traces. */

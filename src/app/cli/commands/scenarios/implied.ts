@@ -8,6 +8,7 @@ import {
   impliedScenario,
   proofScenario,
 } from '../../../../scenario/proof-scenario.js';
+import { allCodes } from '../../../topics.js';
 import type { CoveredFile } from './coverage.js';
 import { isProofFile } from './files.js';
 
@@ -36,7 +37,11 @@ export async function withImpliedScenario(file: CoveredFile): Promise<CoveredFil
   }
 
   const comments = impliedComments(directives);
-  return { ...checked, comments, parsed: await proofScenario(basename(path), comments, read) };
+  return {
+    ...checked,
+    comments,
+    parsed: await proofScenario(basename(path), comments, read, await allCodes()),
+  };
 }
 
 function isUncheckedProof(file: CoveredFile): boolean {

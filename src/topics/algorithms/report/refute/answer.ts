@@ -3,7 +3,6 @@ import { quotedNamed } from '../../../../model/notation/notation.js';
 import { namesFor } from '../../../../model/problem/describe.js';
 import type { Answer, Finding } from '../../../../report/answer.js';
 import type { Style } from '../../../../report/style.js';
-import type { Diagnostic } from '../../../../support/input/diagnostic.js';
 import { count, groupedCount } from '../../../../support/text/count.js';
 import { DEFAULT_NAMES, type Names } from '../../../../support/text/names.js';
 import { phraseText } from '../../algorithm/phrase.js';
@@ -13,6 +12,7 @@ import { brokenProperty, uncountedText, violationClause } from '../../analyses/e
 import type { Judgement, Refuted } from '../../analyses/plan/refutation.js';
 import { unreachedChecks } from '../../analyses/plan/refutation.js';
 import type { Replayed } from '../../analyses/replay.js';
+import { type AlgorithmCode, algorithmCode } from '../../codes.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 import type { ReachedCheck } from './coverage.js';
@@ -265,8 +265,8 @@ function byzantineSendsText(byzantineSends: readonly string[]): string {
   return byzantineSends.map((sentence) => `. ${sentence.slice(0, -1)}`).join('');
 }
 
-function failure(source: string, code: Diagnostic['code'], message: string): Finding {
-  return { source, diagnostic: { code, at: undefined, message } };
+function failure(source: string, code: AlgorithmCode, message: string): Finding {
+  return { source, diagnostic: { code: algorithmCode(code), at: undefined, message } };
 }
 
 /** Points out a result of `decide` that was ignored, such as a change to an earlier decision. */

@@ -4,6 +4,7 @@ import type { Answer, Finding } from '../../../../report/answer.js';
 import type { Names } from '../../../../support/text/names.js';
 import type { RoundConfiguration } from '../../analyses/valence/graph.js';
 import type { Valences } from '../../analyses/valence/valence.js';
+import { algorithmCode } from '../../codes.js';
 import { assumptionsOf } from '../../engine/runtime/side-effects.js';
 import { assumptionSentences } from '../refute/assumptions.js';
 import { VALENCE } from '../refute/formats.js';
@@ -34,7 +35,7 @@ export function valenceAnswer(
   ];
   const message = `${words} (${modelText(model)})`;
   const finding: Finding = shown
-    ? { source, diagnostic: { code: 'algorithm.refuted', at: undefined, message } }
+    ? { source, diagnostic: { code: algorithmCode('algorithm.refuted'), at: undefined, message } }
     : { source, verdict, conclusion: `${message}.` };
   return {
     outcome: shown ? 'fails' : 'holds',

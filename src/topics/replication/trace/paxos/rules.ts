@@ -1,4 +1,4 @@
-import type { Code } from '../../../../support/input/codes.js';
+import type { ReplicationCode } from '../../codes.js';
 
 /** The Multi-Paxos rules that a trace must follow, each with the hint shown for a violation. */
 export const TRACE_RULES = {
@@ -53,4 +53,4 @@ export const TRACE_RULES = {
     'change the acceptors only through a command chosen in an earlier slot',
   'trace.reconfigured-late': 'change the acceptors only for slots that have no proposal yet',
   'trace.truncated': 'log "truncate" only after the last event for those slots',
-} as const satisfies Partial<Record<Code, string>>;
+} as const satisfies Partial<Record<ReplicationCode, string>>;

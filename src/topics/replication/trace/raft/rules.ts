@@ -1,4 +1,4 @@
-import type { Code } from '../../../../support/input/codes.js';
+import type { ReplicationCode } from '../../codes.js';
 
 /** The Raft rules that a log must follow, each with the hint shown for a violation. */
 export const RAFT_RULES = {
@@ -37,4 +37,4 @@ export const RAFT_RULES = {
   'trace.recovered-ahead': 'recover only state that the server had before it crashed',
   'trace.crashed-acts': 'log "recover" before any other event from a crashed server',
   'trace.crashed-twice': 'log "recover" between two crashes',
-} as const satisfies Partial<Record<Code, string>>;
+} as const satisfies Partial<Record<ReplicationCode, string>>;

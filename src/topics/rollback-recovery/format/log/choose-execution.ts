@@ -1,6 +1,7 @@
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
 import { timed } from '../../../../support/input/time-limit.js';
 import { count } from '../../../../support/text/count.js';
+import { recoveryCode } from '../../codes.js';
 import { matchesIn, positionIn, type Span } from './layout.js';
 
 interface Part extends Span {
@@ -23,7 +24,12 @@ export function chooseExecution(
     .map((file) => ({ file, all: partsOf(file) }))
     .filter(({ all }) => all.length > 0);
   const reject = (file: Span, message: string, hint?: string): Invalid =>
-    invalid('log.execution', positionIn(logText, log.files ? file.start : 0), message, hint);
+    invalid(
+      recoveryCode('log.execution'),
+      positionIn(logText, log.files ? file.start : 0),
+      message,
+      hint,
+    );
   const [first] = files;
   if (first === undefined) return reject(log, 'the log has no execution');
 

@@ -1,4 +1,5 @@
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
+import { recoveryCode } from '../../codes.js';
 import { bareName } from '../process-name.js';
 import type { ReadRun, RunResult } from '../result.js';
 import { matchingLayouts, sampledEvents, sampleOf } from './choose-layout.js';
@@ -36,7 +37,12 @@ export function chooseReading(
     return result.kind === 'invalid' ? result : { kind: 'reading', layout, entries, result };
   };
   const reject = (message: string): Invalid =>
-    invalid('log.layout', positionIn(logText, span.start), message, 'specify the event format');
+    invalid(
+      recoveryCode('log.layout'),
+      positionIn(logText, span.start),
+      message,
+      'specify the event format',
+    );
   const withSuggestion = (error: Invalid): RunResult => {
     const suggestion = suggestParser(sample);
     return suggestion ? { ...error, suggestion } : error;

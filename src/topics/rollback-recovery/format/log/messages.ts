@@ -1,6 +1,7 @@
 import type { Event, Message } from '../../../../model/events/run.js';
 import { addToGroup } from '../../../../support/collections/groups.js';
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
+import { recoveryCode } from '../../codes.js';
 import { directSources, newSources, type Source } from './clock.js';
 import { type Entry, entryOf, eventNumberOf, type Hosts, indexFrom } from './entries.js';
 import { positionIn } from './layout.js';
@@ -38,7 +39,7 @@ export function messagesOf(
     const missing = learnt.find((source) => entryOf(hosts, source) === undefined);
     if (missing && !isIncomplete)
       return invalid(
-        'log.unknown-event',
+        recoveryCode('log.unknown-event'),
         positionIn(logText, entry.start),
         `${entry.host} has seen event ${missing.count} of ${missing.host}, which is not in the log`,
         'check whether the log is truncated or a host is missing',

@@ -15,6 +15,7 @@ import { catchTimeout } from '../../../../support/input/time-limit.js';
 import { count, groupedCount, plural } from '../../../../support/text/count.js';
 import { visible } from '../../../../support/text/escape.js';
 import { quote } from '../../../../support/text/json.js';
+import { recoveryCode } from '../../codes.js';
 import type { RunFault } from '../../run-fault.js';
 import { CHECKPOINT, checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
@@ -91,7 +92,7 @@ export class SpansReader implements Reader<RunResult> {
     return (
       this.#unsupported ??
       this.#firstError ??
-      invalid('spans.empty', startOf(1), message, SUPPORTED)
+      invalid(recoveryCode('spans.empty'), startOf(1), message, SUPPORTED)
     );
   }
 
@@ -161,7 +162,7 @@ export class SpansReader implements Reader<RunResult> {
 
   #tooLong(): Invalid {
     return invalid(
-      'spans.too-large',
+      recoveryCode('spans.too-large'),
       { line: this.#splitter.line, column: 1 },
       `this document or line is larger than ${MAX_MEGABYTES} MB`,
       'write one document per trace, each on its own line',
@@ -170,7 +171,7 @@ export class SpansReader implements Reader<RunResult> {
 
   #tooManySpans(line: number): Invalid {
     return invalid(
-      'spans.too-large',
+      recoveryCode('spans.too-large'),
       { line, column: 1 },
       `the export has more than ${groupedCount(this.maxSpans, 'span')}`,
       'export a shorter time range',

@@ -14,6 +14,7 @@ import { diagnose } from '../../../algorithms/algorithm/diagnose.js';
 import type { Limits } from '../../../algorithms/algorithm/limits.js';
 import type { ReplaySetting } from '../../../algorithms/analyses/replay.js';
 import { performIsolatedTask, replayIsolated } from '../../../algorithms/isolation/isolate.js';
+import { teachingCode } from '../../codes.js';
 import type { AlgorithmPart } from '../../grading/assignment.js';
 
 type CheckLimits = Pick<Limits, 'python' | 'rules' | 'signal' | 'log'>;
@@ -61,7 +62,10 @@ export async function checkAllListed(
   const message = `the rules define ${names}, but no test checks that`;
   const example = ['agreement', 'validity', 'termination', ...result.unchecked];
   const hint = `add "properties": ${JSON.stringify(example)} to a test, or change the rules`;
-  throw new CommandError(diagnosticOf('algorithm.property', undefined, message, hint), rules);
+  throw new CommandError(
+    diagnosticOf(teachingCode('algorithm.property'), undefined, message, hint),
+    rules,
+  );
 }
 
 /**

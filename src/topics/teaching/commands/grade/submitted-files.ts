@@ -9,6 +9,7 @@ import {
 import { GrowingBuffer } from '../../../../support/input/bytes.js';
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
 import { grouped } from '../../../../support/text/count.js';
+import { teachingCode } from '../../codes.js';
 import type { SubmittedBytes, SubmittedFile } from '../../submissions/submission.js';
 import type { ZipEntry } from './zip.js';
 
@@ -91,7 +92,7 @@ async function bytesOf(files: Files, path: string): Promise<SubmittedBytes> {
 
 function notAFile(kind: FolderEntry['kind']): Invalid {
   const what = kind === 'link' ? 'a symbolic link, which is not followed' : 'not a file';
-  return invalid('submission.not-a-file', undefined, `this is ${what}`);
+  return invalid(teachingCode('submission.not-a-file'), undefined, `this is ${what}`);
 }
 
 function readFailure(error: unknown): Invalid {
