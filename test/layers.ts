@@ -54,8 +54,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'isolation',
     'report',
     'page',
-    'commands',
-    'topic.ts',
+    'commands library',
+    'index.ts testing.ts fast-check.ts root-exports.ts topic.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [
@@ -67,6 +67,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   'app/': ['topics.ts', 'program language-server step-page', 'cli playground', 'library'],
 };
+
+/** The names of the entry files that a topic may have at the top of its folder. */
+const TOPIC_ENTRIES = ['index.ts', 'testing.ts', 'fast-check.ts', 'root-exports.ts'];
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */
 export interface Import {
@@ -98,6 +101,10 @@ export function entryOf(folder: string, file: string): string | undefined {
 /** The entries of a folder in `LAYERS`, in their order. */
 export function entriesOf(folder: string): readonly string[] {
   return LAYERS[folder]!.flatMap((layer) => layer.split(' '));
+}
+
+export function isTopicEntry(file: string): boolean {
+  return TOPIC_ENTRIES.includes(/^topics\/[^/]+\/(.+)/.exec(file)?.[1] ?? '');
 }
 
 /** The imports in a part of a source file, in any form: also those of types, and later ones. */

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { expectCorrect } from '../../src/app/library/testing/expect-correct.js';
-import { always } from '../../src/app/library/testing/index.js';
 import { formatExecution } from '../../src/model/notation/notation.js';
 import { readExecution } from '../../src/proof/read/execution.js';
 import { once } from '../../src/support/collections/lazy.js';
 import { bytesOf } from '../../src/support/input/bytes.js';
 import { bundled } from '../../src/topics/algorithms/algorithm/bundled/bundled.js';
+import { expectCorrect } from '../../src/topics/algorithms/library/expect-correct.js';
 import { readRun } from '../../src/topics/algorithms/page/place.js';
+import { always } from '../../src/topics/algorithms/testing.js';
 import { readAssignment } from '../../src/topics/teaching/tasks/read-assignment.js';
 import { sameview } from '../app/cli/sameview.js';
 import { anyVariant, randomWalks } from '../arbitraries.js';

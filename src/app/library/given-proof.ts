@@ -2,6 +2,7 @@ import { chainText } from '../../commands/chain/chain-text.js';
 import { CommandError, usageError } from '../../commands/framework/command-error.js';
 import type { OptionTable } from '../../commands/framework/declare/option-spec.js';
 import { textOf } from '../../commands/options/execution.js';
+import { MODEL_OPTIONS, TABLES } from '../../commands/options/library-tables.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Chain } from '../../similarity/chain/chain.js';
 import { length } from '../../similarity/chain/derivation.js';
@@ -11,7 +12,6 @@ import type { Chunks } from '../../support/input/input.js';
 import { abbreviated } from '../../support/text/count.js';
 import { jsonDocument } from '../../support/text/json.js';
 import { type NamedValues, ownOptions } from './options/read.js';
-import { MODEL_OPTIONS, TABLES } from './options/tables.js';
 
 /** A proof as text, as a `Chain`, as a list of steps, or as a JSON chain that has been parsed. */
 export type GivenProof =

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectCorrect } from '../../../src/app/library/testing/expect-correct.js';
+import { expectCorrect } from '../../../src/topics/algorithms/library/expect-correct.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { tool } from '../../tool.js';

@@ -1,7 +1,7 @@
 import { CommandError } from '../../../commands/framework/command-error.js';
 import type { OptionSpec } from '../../../commands/framework/declare/option-spec.js';
+import { TABLES } from '../../../commands/options/library-tables.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
-import { TABLES } from './tables.js';
 
 /*
  * The commands name their options as flags, such as `--claim bound`. A program has to write

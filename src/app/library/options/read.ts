@@ -8,8 +8,6 @@ import {
 import { modelOf } from '../../../commands/model/model-of.js';
 import { type QuestionOptions, questionIn } from '../../../commands/model/question.js';
 import { textOf } from '../../../commands/options/execution.js';
-import type { Execution } from '../../../kernel/model/execution.js';
-import { quote } from '../../../support/text/json.js';
 import {
   type FunctionName,
   isStrict,
@@ -17,7 +15,9 @@ import {
   MODEL_OPTIONS,
   nameInTable,
   TABLES,
-} from './tables.js';
+} from '../../../commands/options/library-tables.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { quote } from '../../../support/text/json.js';
 
 /* The one place in which the six functions' options are validated. */
 

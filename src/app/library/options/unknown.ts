@@ -1,10 +1,16 @@
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { OptionSpec } from '../../../commands/framework/declare/option-spec.js';
+import {
+  type FunctionName,
+  isOption,
+  isStrict,
+  TABLES,
+  UNPARSED,
+} from '../../../commands/options/library-tables.js';
 import { isWithin, MAX_VALUES } from '../../../kernel/model/model.js';
 import { closest, editDistance } from '../../../support/text/closest.js';
 import { quote } from '../../../support/text/json.js';
 import { type NamedValues, ownOptions, parsedOptions } from './read.js';
-import { type FunctionName, isOption, isStrict, TABLES, UNPARSED } from './tables.js';
 
 const DEFAULTS = { failures: 'crash', values: 2, first: 0, strategy: 'textbook', uniform: false };
 

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { executions } from '../../../../src/app/library/testing/executions.js';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
 import type { Model } from '../../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../../src/kernel/model/packed-execution.js';
@@ -16,6 +15,7 @@ import {
 } from '../../../../src/topics/algorithms/algorithm/property.js';
 import { refute } from '../../../../src/topics/algorithms/analyses/refute.js';
 import { randomExecutions } from '../../../../src/topics/algorithms/engine/adversary/executions/random.js';
+import { executions } from '../../../../src/topics/algorithms/library/executions.js';
 import { draws, largest, law, premise } from '../../../law.js';
 import { everyLoss } from '../../../oracle/every-loss.js';
 import { isBroken, run } from '../../../oracle/run.js';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { expectCorrect } from '../../../../src/app/library/testing/expect-correct.js';
 import { floodset } from '../../../../src/topics/algorithms/algorithm/bundled/crash/floodset.js';
 import type { TracedRound } from '../../../../src/topics/algorithms/engine/runtime/simulator/trace.js';
+import { expectCorrect } from '../../../../src/topics/algorithms/library/expect-correct.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
 import { posixTest } from '../../../law.js';

@@ -1,7 +1,6 @@
 import importedAssert from 'node:assert';
 import * as fs from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { expectCorrect } from '../../../../../../src/app/library/testing/expect-correct.js';
 import type { Algorithm } from '../../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import { always } from '../../../../../../src/topics/algorithms/algorithm/algorithm.js';
 import { bundled } from '../../../../../../src/topics/algorithms/algorithm/bundled/bundled.js';
@@ -10,6 +9,7 @@ import { refute } from '../../../../../../src/topics/algorithms/analyses/refute.
 import { replay } from '../../../../../../src/topics/algorithms/analyses/replay.js';
 import { guarded } from '../../../../../../src/topics/algorithms/engine/runtime/guarded.js';
 import { freeVariablesOf } from '../../../../../../src/topics/algorithms/engine/runtime/module-state/free-variables.js';
+import { expectCorrect } from '../../../../../../src/topics/algorithms/library/expect-correct.js';
 import { x } from '../../../../../notation.js';
 import { exhaustive, random } from '../../../analyses/request.js';
 

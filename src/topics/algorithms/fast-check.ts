@@ -4,4 +4,4 @@
  * @module sameview/fast-check
  */
 
-export { executions } from './executions.js';
+export { executions } from './library/executions.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bundled, refute, replay, valence } from '../../../src/app/library/algorithms/index.js';
-import { expectCorrect } from '../../../src/app/library/testing/expect-correct.js';
+import { bundled, refute, replay, valence } from '../../../../src/topics/algorithms/index.js';
+import { expectCorrect } from '../../../../src/topics/algorithms/library/expect-correct.js';
 
 const floodset = bundled.get('floodset')!;
 const SIZE = { n: 3, f: 1 };

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  executions,
-  expectCorrect,
-  type NotCorrect,
-} from '../../../../src/app/library/testing/index.js';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
 import { forgeriesIn } from '../../../../src/model/failures/adversary.js';
 import { formatExecution } from '../../../../src/model/notation/notation.js';
 import type { Algorithm } from '../../../../src/topics/algorithms/algorithm/algorithm.js';
 import { bundled } from '../../../../src/topics/algorithms/algorithm/bundled/bundled.js';
 import { replay } from '../../../../src/topics/algorithms/analyses/replay.js';
+import {
+  executions,
+  expectCorrect,
+  type NotCorrect,
+} from '../../../../src/topics/algorithms/testing.js';
 import { slowLaw, slowTest } from '../../../law.js';
 
 const BYZANTINE = { n: 5, f: 1, failures: 'byzantine' } as const;

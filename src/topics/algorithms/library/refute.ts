@@ -1,16 +1,13 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { Algorithm, AnyAlgorithm } from '../../../topics/algorithms/algorithm/algorithm.js';
-import type { Unjudged } from '../../../topics/algorithms/algorithm/fault.js';
-import type { Refutation } from '../../../topics/algorithms/analyses/plan/refutation.js';
-import { refute as search } from '../../../topics/algorithms/analyses/refute.js';
-import { type Replay, replay as runOnce } from '../../../topics/algorithms/analyses/replay.js';
-import {
-  valence as computeValences,
-  type ValenceResult,
-} from '../../../topics/algorithms/analyses/valence/valence.js';
-import type { Recorder } from '../../../topics/algorithms/engine/runtime/recorder.js';
-import { ignoredFault } from '../../../topics/algorithms/isolation/load/code-warnings.js';
-import { ignoredInObject } from '../../../topics/algorithms/isolation/load/module-warnings.js';
+import type { Algorithm, AnyAlgorithm } from '../algorithm/algorithm.js';
+import type { Unjudged } from '../algorithm/fault.js';
+import type { Refutation } from '../analyses/plan/refutation.js';
+import { refute as search } from '../analyses/refute.js';
+import { type Replay, replay as runOnce } from '../analyses/replay.js';
+import { valence as computeValences, type ValenceResult } from '../analyses/valence/valence.js';
+import type { Recorder } from '../engine/runtime/recorder.js';
+import { ignoredFault } from '../isolation/load/code-warnings.js';
+import { ignoredInObject } from '../isolation/load/module-warnings.js';
 import {
   type RefuteOptions,
   type ReplayRunOptions,

@@ -1,6 +1,7 @@
 /* The one place in which the options of the functions for algorithms are validated. */
 
 import { usageError } from '../../../commands/framework/command-error.js';
+import { isOption } from '../../../commands/options/library-tables.js';
 import { VALIDITIES } from '../../../kernel/model/model.js';
 import { FORGES, isByzantine } from '../../../model/failures/adversary.js';
 import { ALGORITHM_FAILURES } from '../../../model/failures/failure-kinds.js';
@@ -14,13 +15,12 @@ import {
 import { closest } from '../../../support/text/closest.js';
 import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
-import { describe } from '../../../topics/algorithms/algorithm/describe.js';
-import { type Demands, INTEGRITY } from '../../../topics/algorithms/algorithm/property.js';
-import type { Setting } from '../../../topics/algorithms/algorithm/setting-model.js';
-import type { Request } from '../../../topics/algorithms/analyses/plan/request.js';
-import type { ReplaySetting } from '../../../topics/algorithms/analyses/replay.js';
-import type { ValenceRequest } from '../../../topics/algorithms/analyses/valence/valence.js';
-import { isOption } from '../options/tables.js';
+import { describe } from '../algorithm/describe.js';
+import { type Demands, INTEGRITY } from '../algorithm/property.js';
+import type { Setting } from '../algorithm/setting-model.js';
+import type { Request } from '../analyses/plan/request.js';
+import type { ReplaySetting } from '../analyses/replay.js';
+import type { ValenceRequest } from '../analyses/valence/valence.js';
 
 /** The options of `refute`. Only `n` and `f` are required. */
 export interface RefuteOptions extends Request {

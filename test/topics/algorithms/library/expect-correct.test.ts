@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
+import { shellOf, shellWord } from '../../../../src/support/text/shell.js';
+import { eig } from '../../../../src/topics/algorithms/algorithm/bundled/crash/eig.js';
+import { floodset } from '../../../../src/topics/algorithms/algorithm/bundled/crash/floodset.js';
 import {
   always,
   expectCorrect,
   NotCorrect,
   sometimes,
-} from '../../../../src/app/library/testing/index.js';
-import { shellOf, shellWord } from '../../../../src/support/text/shell.js';
-import { eig } from '../../../../src/topics/algorithms/algorithm/bundled/crash/eig.js';
-import { floodset } from '../../../../src/topics/algorithms/algorithm/bundled/crash/floodset.js';
+} from '../../../../src/topics/algorithms/testing.js';
 import { slowTest } from '../../../law.js';
 
 test('a correct algorithm passes, whether given as an object or as a file URL', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
-  const url = new URL('../../../topics/algorithms/analyses/literature/ring.cjs', import.meta.url);
+  const url = new URL('../analyses/literature/ring.cjs', import.meta.url);
   await expectCorrect(url, { n: 3, f: 0 });
 });
 
@@ -36,10 +36,7 @@ test('an algorithm that cannot be checked fails with the reason', async () => {
 });
 
 slowTest('only the export that a URL names is checked', async () => {
-  const url = new URL(
-    '../../../topics/algorithms/isolation/modules/number%231.mjs',
-    import.meta.url,
-  );
+  const url = new URL('../isolation/modules/number%231.mjs', import.meta.url);
   const size = { n: 2, f: 1 };
   await expect(expectCorrect(new URL('#two', url), size)).rejects.toThrow('refuted: number two');
   await expect(expectCorrect(`${url}#none`, size)).rejects.toThrow('has no export named "none"');

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { executions } from '../../../../src/app/library/testing/executions.js';
 import type { Execution } from '../../../../src/kernel/model/execution.js';
 import { PackedExecution } from '../../../../src/kernel/model/packed-execution.js';
+import { executions } from '../../../../src/topics/algorithms/library/executions.js';
 import { law, slowTest } from '../../../law.js';
 import { PROCESS_FAILURES } from '../../../process-failures.js';
 
@@ -41,7 +41,7 @@ slowTest('without fast-check, expectCorrect works and executions() says to insta
   for (const part of [
     'package.json',
     'bin',
-    'dist/app/library/testing',
+    'dist/topics/algorithms/testing.js',
     'dist/shared',
     'dist/topics/algorithms/isolation',
   ])

@@ -11,53 +11,30 @@ import { PLAIN } from '../../../report/style.js';
 import { isWithin } from '../../../scenario/permissions.js';
 import { Reading } from '../../../support/input/reading.js';
 import { shellOf } from '../../../support/text/shell.js';
-import type { AlgorithmCheck } from '../../../topics/algorithms/algorithm/algorithm.js';
-import {
-  type Algorithm,
-  type AnyAlgorithm,
-  shapeFault,
-} from '../../../topics/algorithms/algorithm/algorithm.js';
-import { type RunSetting, settingOf } from '../../../topics/algorithms/algorithm/setting.js';
-import type { Setting } from '../../../topics/algorithms/algorithm/setting-model.js';
-import type {
-  Proven,
-  Refutation,
-  Refuted,
-} from '../../../topics/algorithms/analyses/plan/refutation.js';
-import type { Method } from '../../../topics/algorithms/analyses/plan/request.js';
-import type { Replay, Replayed } from '../../../topics/algorithms/analyses/replay.js';
-import { withChecks } from '../../../topics/algorithms/engine/runtime/guarded.js';
-import { moduleCodeOf } from '../../../topics/algorithms/engine/runtime/language.js';
-import { performIsolatedTask } from '../../../topics/algorithms/isolation/isolate.js';
-import {
-  type JobResult,
-  largestModel,
-  type Task,
-} from '../../../topics/algorithms/isolation/job/task.js';
-import { loadAlgorithm } from '../../../topics/algorithms/isolation/load/load.js';
-import {
-  commandOf,
-  isExternal,
-  isFile,
-} from '../../../topics/algorithms/isolation/load/modules.js';
-import { readReference } from '../../../topics/algorithms/isolation/load/reference.js';
-import { performInThisThread } from '../../../topics/algorithms/isolation/node/in-this-thread.js';
-import { isSuccess } from '../../../topics/algorithms/report/refute/answer.js';
-import {
-  assumptionSentences,
-  conditionText,
-} from '../../../topics/algorithms/report/refute/assumptions.js';
-import { renderCounterexample } from '../../../topics/algorithms/report/refute/decisions.js';
-import { faultDiagnostic } from '../../../topics/algorithms/report/refute/fault.js';
-import { renderJudgement } from '../../../topics/algorithms/report/refute/judgement.js';
-import {
-  type Reproduction,
-  reproductionOf,
-  runCommand,
-} from '../../../topics/algorithms/report/refute/reproduce.js';
-import { WAIVERS } from '../../../topics/algorithms/report/refute/side-effects.js';
-import { type RefuteOptions, readOptions } from '../algorithms/options.js';
-import { ignoredCodeIn } from '../algorithms/refute.js';
+import type { AlgorithmCheck } from '../algorithm/algorithm.js';
+import { type Algorithm, type AnyAlgorithm, shapeFault } from '../algorithm/algorithm.js';
+import { type RunSetting, settingOf } from '../algorithm/setting.js';
+import type { Setting } from '../algorithm/setting-model.js';
+import type { Proven, Refutation, Refuted } from '../analyses/plan/refutation.js';
+import type { Method } from '../analyses/plan/request.js';
+import type { Replay, Replayed } from '../analyses/replay.js';
+import { withChecks } from '../engine/runtime/guarded.js';
+import { moduleCodeOf } from '../engine/runtime/language.js';
+import { performIsolatedTask } from '../isolation/isolate.js';
+import { type JobResult, largestModel, type Task } from '../isolation/job/task.js';
+import { loadAlgorithm } from '../isolation/load/load.js';
+import { commandOf, isExternal, isFile } from '../isolation/load/modules.js';
+import { readReference } from '../isolation/load/reference.js';
+import { performInThisThread } from '../isolation/node/in-this-thread.js';
+import { isSuccess } from '../report/refute/answer.js';
+import { assumptionSentences, conditionText } from '../report/refute/assumptions.js';
+import { renderCounterexample } from '../report/refute/decisions.js';
+import { faultDiagnostic } from '../report/refute/fault.js';
+import { renderJudgement } from '../report/refute/judgement.js';
+import { type Reproduction, reproductionOf, runCommand } from '../report/refute/reproduce.js';
+import { WAIVERS } from '../report/refute/side-effects.js';
+import { type RefuteOptions, readOptions } from './options.js';
+import { ignoredCodeIn } from './refute.js';
 
 /** Options for `expectCorrect`. Only `n` and `f` are required. */
 export interface Expectation<State = unknown>

@@ -1,9 +1,9 @@
 import type { Execution } from '../../../kernel/model/execution.js';
-import type { Limits } from '../../../topics/algorithms/algorithm/limits.js';
-import type { Refutation } from '../../../topics/algorithms/analyses/plan/refutation.js';
-import type { Replay } from '../../../topics/algorithms/analyses/replay.js';
-import type { ValenceResult } from '../../../topics/algorithms/analyses/valence/valence.js';
-import * as isolation from '../../../topics/algorithms/isolation/isolate.js';
+import type { Limits } from '../algorithm/limits.js';
+import type { Refutation } from '../analyses/plan/refutation.js';
+import type { Replay } from '../analyses/replay.js';
+import type { ValenceResult } from '../analyses/valence/valence.js';
+import * as isolation from '../isolation/isolate.js';
 import {
   type RefuteOptions,
   type ReplayRunOptions,

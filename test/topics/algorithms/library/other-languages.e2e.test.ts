@@ -4,16 +4,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { expectCorrect } from '../../../../src/app/library/testing/expect-correct.js';
 import { loadAlgorithm } from '../../../../src/topics/algorithms/isolation/load/load.js';
+import { expectCorrect } from '../../../../src/topics/algorithms/library/expect-correct.js';
 import { emptyFolder, PROGRAM, ROOT, writerIn } from '../../../folder.js';
 import { tool } from '../../../tool.js';
-import { MINIMUM_IN_PYTHON, minimumProgram } from '../../../topics/algorithms/isolation/minimum.js';
+import { MINIMUM_IN_PYTHON, minimumProgram } from '../isolation/minimum.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
 const SIZE = { n: 3, f: 1 };
-const LIBRARY = pathToFileURL(`${ROOT}dist/app/library/algorithms/index.js`);
+const LIBRARY = pathToFileURL(`${ROOT}dist/topics/algorithms/index.js`);
 const PYTHON = `${MINIMUM_IN_PYTHON}\ndef rounds(n, f): return f + 1`;
 
 test('expectCorrect takes the URL of a Python class', async (context) => {

@@ -1,18 +1,11 @@
-import { CHECK_OPTIONS } from '../../../commands/check/option-table.js';
-import { DRAW_OPTIONS } from '../../../commands/draw/option-table.js';
-import type { OptionSpec, OptionTable } from '../../../commands/framework/declare/option-spec.js';
-import {
-  FIRST,
-  failuresAmong,
-  SIZE_OPTIONS,
-  strategies,
-  VALUES,
-} from '../../../commands/options/specs/model.js';
-import { formatsAmong } from '../../../commands/options/specs/output.js';
-import { PROBLEM_OPTIONS } from '../../../commands/options/specs/problem.js';
-import { VERIFY_OPTIONS } from '../../../commands/verify/option-table.js';
-import { FAILURES } from '../../../model/failures/failure-kinds.js';
-import type { DrawSettings } from '../draw-settings.js';
+import { FAILURES } from '../../model/failures/failure-kinds.js';
+import { CHECK_OPTIONS } from '../check/option-table.js';
+import { DRAW_OPTIONS } from '../draw/option-table.js';
+import type { OptionSpec, OptionTable } from '../framework/declare/option-spec.js';
+import { VERIFY_OPTIONS } from '../verify/option-table.js';
+import { FIRST, failuresAmong, SIZE_OPTIONS, strategies, VALUES } from './specs/model.js';
+import { formatsAmong } from './specs/output.js';
+import { PROBLEM_OPTIONS } from './specs/problem.js';
 
 export const MODEL_OPTIONS = {
   ...SIZE_OPTIONS,
@@ -21,13 +14,7 @@ export const MODEL_OPTIONS = {
   ...PROBLEM_OPTIONS,
 } as const;
 
-/** The options of `draw` that `DrawSettings` does not document. */
-type Forgotten = Exclude<
-  keyof typeof DRAW_OPTIONS,
-  keyof DrawSettings | 'strategy' | 'output' | 'noCaption' | 'noValues'
->;
-
-/** The options of each of the six functions. */
+/** The options of each of the library's six main functions. */
 export const TABLES = {
   view: { ...MODEL_OPTIONS, first: FIRST },
   similar: { ...MODEL_OPTIONS, first: FIRST },
@@ -40,7 +27,7 @@ export const TABLES = {
   check: CHECK_OPTIONS,
   verify: VERIFY_OPTIONS,
   draw: {
-    ...(DRAW_OPTIONS satisfies Partial<Record<Forgotten, 'Add it to DrawSettings'>>),
+    ...DRAW_OPTIONS,
     format: {
       ...formatsAmong(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid']),
       default: 'text',

@@ -9,6 +9,6 @@ export {
   always,
   type RoundSnapshot,
   sometimes,
-} from '../../../topics/algorithms/algorithm/algorithm.js';
-export { executions } from './executions.js';
-export { type Expectation, expectCorrect, NotCorrect } from './expect-correct.js';
+} from './algorithm/algorithm.js';
+export { executions } from './library/executions.js';
+export { type Expectation, expectCorrect, NotCorrect } from './library/expect-correct.js';
