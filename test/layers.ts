@@ -56,6 +56,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'page',
     'commands library',
     'index.ts testing.ts fast-check.ts root-exports.ts topic.ts',
+    'explore.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [
@@ -69,7 +70,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The names of the entry files that a topic may have at the top of its folder. */
-const TOPIC_ENTRIES = ['index.ts', 'testing.ts', 'fast-check.ts', 'root-exports.ts'];
+const TOPIC_ENTRIES = ['index.ts', 'testing.ts', 'fast-check.ts', 'root-exports.ts', 'explore.ts'];
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */
 export interface Import {

@@ -13,16 +13,16 @@ import { decisionNamesOption } from '../../../commands/options/naming.js';
 import { numberBetween } from '../../../commands/options/number.js';
 import { outputOption } from '../../../commands/options/output.js';
 import { strategyOption } from '../../../commands/options/strategy.js';
-import { algorithmCompletions } from '../../../topics/algorithms/commands/name-clash.js';
 import {
+  algorithmCompletions,
   coinOption,
   referenceOf,
   withLanguages,
   withLimits,
   withProblem,
-} from '../../../topics/algorithms/commands/options.js';
-import { headerOption } from '../../../topics/replication/commands/trace-options.js';
-import { withLogOptions } from '../../../topics/rollback-recovery/commands/log-options.js';
+} from '../../../topics/algorithms/explore.js';
+import { headerOption } from '../../../topics/replication/explore.js';
+import { withLogOptions } from '../../../topics/rollback-recovery/explore.js';
 import { choosePage } from './explore/choose-page.js';
 
 const EXAMPLES: readonly HelpExample[] = [

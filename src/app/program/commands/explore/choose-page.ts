@@ -16,10 +16,11 @@ import type { PageSubject } from '../../../../explorer/subject/subject.js';
 import { isAdversary } from '../../../../model/failures/adversary.js';
 import type { Answer } from '../../../../report/answer.js';
 import { shellWord } from '../../../../support/text/shell.js';
-import { commandOf } from '../../../../topics/algorithms/isolation/load/modules.js';
-import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
+import { commandOf, loadAlgorithmPage } from '../../../../topics/algorithms/explore.js';
+import { logOptions } from '../../../../topics/rollback-recovery/explore.js';
 import type { SubjectOptions } from './options.js';
 import { type RunFormat, runFormatOf } from './run-format.js';
+import { runSubject } from './run-subject.js';
 
 /* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
 
@@ -154,9 +155,7 @@ async function pageOfAlgorithm(
   const { processes, faulty } = given;
   if (processes === undefined || faulty === undefined) throw missingSizeError(context, given);
   context.assertApplicable('generated');
-  const { algorithmPage } = await import(
-    '../../../../topics/algorithms/commands/explore/algorithm-page.js'
-  );
+  const { algorithmPage } = await loadAlgorithmPage();
   return {
     outcome: 'holds',
     page: await algorithmPage(context, algorithm, { ...given, processes, faulty }),
@@ -170,7 +169,6 @@ async function pageOfRun(
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
   context.assertApplicable('otherPage');
-  const { runSubject } = await import('./run-subject.js');
   const page = await runSubject(context, files, format, options).then(
     (subject) => ({ subject }),
     (failure: unknown) => errorPageFor(failure, options),

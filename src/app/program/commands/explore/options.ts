@@ -1,6 +1,6 @@
 import type { ModelOptions } from '../../../../commands/model/model-of.js';
-import type { AlgorithmPageOptions } from '../../../../topics/algorithms/commands/explore/options.js';
-import type { LogFileOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
+import type { AlgorithmPageOptions } from '../../../../topics/algorithms/explore.js';
+import type { LogFileOptions } from '../../../../topics/rollback-recovery/explore.js';
 
 /** What the page is about. */
 export interface SubjectOptions

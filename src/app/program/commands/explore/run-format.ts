@@ -5,6 +5,8 @@ import { hasSigns, proofKindOf } from '../../../../commands/proof/proof-kind.js'
 import { readableText } from '../../../../support/input/bytes.js';
 import type { FormatName } from '../../../../support/input/format.js';
 import type { Input } from '../../../../support/input/input.js';
+import { loadStorySchema } from '../../../../topics/replication/explore.js';
+import { loadProcessNames, loadRunSchema } from '../../../../topics/rollback-recovery/explore.js';
 
 /** The formats that `recover`, `replicate` and `replicate trace` read. */
 export type RunFormat = 'run' | 'replication' | 'replication-trace';
@@ -47,10 +49,8 @@ function looksLikeProof(input: Input, text: string): boolean {
 
 /** Finds the schema that knows most of the fields. The text need not be valid JSON. */
 async function jsonFormatOf(text: string): Promise<RunFormat | undefined> {
-  const { runSchema } = await import('../../../../topics/rollback-recovery/format/schema.js');
-  const { replicationSchema } = await import(
-    '../../../../topics/replication/story/story-schema.js'
-  );
+  const { runSchema } = await loadRunSchema();
+  const { replicationSchema } = await loadStorySchema();
   const countKnown = ({ properties }: { readonly properties: object }): number =>
     Object.keys(properties).filter((field) => text.includes(`"${field}"`)).length;
 
@@ -60,7 +60,7 @@ async function jsonFormatOf(text: string): Promise<RunFormat | undefined> {
 }
 
 async function textFormatOf(text: string): Promise<RunFormat | undefined> {
-  const { prefixOf } = await import('../../../../topics/rollback-recovery/format/process-name.js');
+  const { prefixOf } = await loadProcessNames();
   const firstLine = /^[ \t]*[^\s#].*/m.exec(text)?.[0] ?? '';
   return prefixOf(firstLine) ? 'run' : undefined;
 }

@@ -5,14 +5,8 @@ import type { InputFile } from '../../../../commands/framework/input/input.js';
 import type { OrByzantine } from '../../../../commands/model/model-of.js';
 import { assertTextbookAnswers } from '../../../../commands/model/question.js';
 import type { PageSubject, SubjectResult } from '../../../../explorer/subject/subject.js';
-import { playStoryFile } from '../../../../topics/replication/commands/story.js';
-import { headerIn, isRegularFile } from '../../../../topics/replication/commands/trace-options.js';
-import { replicationSubject, traceSubject } from '../../../../topics/replication/page/subject.js';
-import { recordTrace } from '../../../../topics/replication/trace/recorded-trace.js';
-import { logOptions } from '../../../../topics/rollback-recovery/commands/log-options.js';
-import { crashedRun } from '../../../../topics/rollback-recovery/commands/names.js';
-import { readNamedRun } from '../../../../topics/rollback-recovery/commands/run-file.js';
-import { recoverySubject } from '../../../../topics/rollback-recovery/page/subject.js';
+import { headerIn, loadSubjects } from '../../../../topics/replication/explore.js';
+import { loadRunSubject, logOptions } from '../../../../topics/rollback-recovery/explore.js';
 import type { SubjectOptions } from './options.js';
 import type { RunFormat } from './run-format.js';
 
@@ -53,18 +47,12 @@ async function subjectOf(
   if (header && logOptions(options))
     throw usageError('--header cannot be used with a vector-clock log');
   if (format === 'run') {
-    const run = await readNamedRun(context, files, options);
-    return recoverySubject(
-      options.crash === undefined ? run : crashedRun(run, options.crash),
-      name,
-    );
+    const { subjectOfRun } = await loadRunSubject();
+    return subjectOfRun(context, files, name, options);
   }
+
   if (options.crash !== undefined) throw usageError('--crash requires a run file');
-  if (format === 'replication') return replicationSubject(await playStoryFile(file), name);
-  const trace = await recordTrace(file.input, {
-    header,
-    missingHeaderAdvice: 'use --header if it is in another file',
-    mayReadAhead: await isRegularFile(context, file.path),
-  });
-  return trace.kind === 'invalid' ? trace : traceSubject(trace, name);
+  const { subjectOfStory, subjectOfTrace } = await loadSubjects();
+  if (format === 'replication') return subjectOfStory(file, name);
+  return subjectOfTrace(context, file, name, header);
 }

@@ -1,0 +1,14 @@
+/* What the command `explore` needs for an algorithm. The page is loaded on demand. */
+
+export type { AlgorithmPageOptions } from './commands/explore/options.js';
+export { algorithmCompletions } from './commands/name-clash.js';
+export {
+  coinOption,
+  referenceOf,
+  withLanguages,
+  withLimits,
+  withProblem,
+} from './commands/options.js';
+export { commandOf } from './isolation/load/modules.js';
+
+export const loadAlgorithmPage = () => import('./commands/explore/algorithm-page.js');

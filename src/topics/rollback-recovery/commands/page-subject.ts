@@ -1,0 +1,18 @@
+import type { Context } from '../../../commands/framework/host/context.js';
+import type { InputFile } from '../../../commands/framework/input/input.js';
+import type { SubjectResult } from '../../../explorer/subject/subject.js';
+import { recoverySubject } from '../page/subject.js';
+import type { LogFileOptions } from './log-options.js';
+import { crashedRun } from './names.js';
+import { readNamedRun } from './run-file.js';
+
+/** Reads a run, tracing spans or vector-clock logs as the subject of a page. */
+export async function subjectOfRun(
+  context: Context,
+  files: readonly InputFile[],
+  name: string,
+  options: LogFileOptions & { readonly crash?: string | undefined },
+): Promise<SubjectResult> {
+  const run = await readNamedRun(context, files, options);
+  return recoverySubject(options.crash === undefined ? run : crashedRun(run, options.crash), name);
+}
