@@ -54,9 +54,10 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'isolation',
     'report',
     'page',
-    'commands library',
+    'commands',
+    'cli library',
     'index.ts testing.ts fast-check.ts root-exports.ts topic.ts',
-    'explore.ts',
+    'explore.ts cli.ts program.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [
@@ -70,7 +71,15 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The names of the entry files that a topic may have at the top of its folder. */
-const TOPIC_ENTRIES = ['index.ts', 'testing.ts', 'fast-check.ts', 'root-exports.ts', 'explore.ts'];
+const TOPIC_ENTRIES = [
+  'index.ts',
+  'testing.ts',
+  'fast-check.ts',
+  'root-exports.ts',
+  'explore.ts',
+  'cli.ts',
+  'program.ts',
+];
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */
 export interface Import {

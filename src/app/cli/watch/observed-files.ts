@@ -1,5 +1,5 @@
 import type { Files } from '../../../commands/framework/host/files.js';
-import type { FileAccess } from '../../../topics/algorithms/algorithm/limits.js';
+import type { FileAccess } from '../../../topics/algorithms/cli.js';
 
 /** What each method does with the path that is its first argument. */
 const ACCESSES: Readonly<Record<Exclude<keyof Files, 'directory'>, FileAccess['kind']>> = {

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { FileAccess } from '../../../topics/algorithms/algorithm/limits.js';
+import type { FileAccess } from '../../../topics/algorithms/cli.js';
 import { isTemporaryName } from '../files/disk-files.js';
 import { FileVersion } from './file-version.js';
 

@@ -1,13 +1,9 @@
+import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { WatchedFiles } from '../../../commands/framework/host/context.js';
-import {
-  commandOf,
-  isExternal,
-  isFile,
-} from '../../../topics/algorithms/isolation/load/modules.js';
-import { sourceOf } from '../../../topics/algorithms/isolation/load/reference.js';
-import { statusOf } from './file-version.js';
+import { commandOf, isExternal, isFile } from '../isolation/load/modules.js';
+import { sourceOf } from '../isolation/load/reference.js';
 
 /**
  * The files that an algorithm reference names. A module or a Python file reports the others as it
@@ -45,5 +41,9 @@ export function commandFiles(command: string, directory: string): readonly strin
     .filter((_, i) => !['-o', '>'].includes(tokens[i - 1] ?? ''))
     .map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'))
     .flatMap((word) => [word, `${word}.exe`, `${word}.class`])
-    .filter((path) => statusOf(resolve(directory, path))?.isFile());
+    .filter((path) => isRegularFile(resolve(directory, path)));
+}
+
+function isRegularFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
 }

@@ -1,19 +1,18 @@
 import * as inspector from 'node:inspector';
-import { usageError } from '../../commands/framework/command-error.js';
-import type { Execution } from '../../kernel/model/execution.js';
-import { COINS, withCoin } from '../../topics/algorithms/algorithm/coin.js';
-import { prepareReplay, type ReplaySetting } from '../../topics/algorithms/analyses/replay.js';
-import { moduleCodeOf } from '../../topics/algorithms/engine/runtime/language.js';
-import { Simulator } from '../../topics/algorithms/engine/runtime/simulator/simulator.js';
-import { loadForDebugger } from '../../topics/algorithms/isolation/load/load.js';
-import type { Io } from './io.js';
+import { usageError } from '../../../commands/framework/command-error.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { COINS, withCoin } from '../algorithm/coin.js';
+import { prepareReplay, type ReplaySetting } from '../analyses/replay.js';
+import { moduleCodeOf } from '../engine/runtime/language.js';
+import { Simulator } from '../engine/runtime/simulator/simulator.js';
+import { loadForDebugger } from '../isolation/load/load.js';
 
 /** A client that connects can run any code, so the host is not configurable. */
 const LOOPBACK = '127.0.0.1';
 
 /** Runs an execution once in this process, without limits and on the algorithm's own states. */
 export async function inspect(
-  io: Io,
+  print: (text: string) => Promise<void>,
   reference: string,
   execution: Execution,
   setting: ReplaySetting,
@@ -27,13 +26,13 @@ export async function inspect(
   const simulator = new Simulator(algorithm, model);
   if (!simulator.allows(execution)) return;
   // In an editor's debug terminal, a debugger is already attached.
-  if (inspector.url() === undefined) await awaitDebugger(io, port);
+  if (inspector.url() === undefined) await awaitDebugger(print, port);
   const session = breakOnceAt(moduleCodeOf(its)?.replaced?.init ?? loaded.algorithm.init);
   simulator.observe(execution);
   session.disconnect();
 }
 
-async function awaitDebugger({ stderr }: Io, port: number): Promise<void> {
+async function awaitDebugger(print: (text: string) => Promise<void>, port: number): Promise<void> {
   inspector.open(port, LOOPBACK);
   const url = inspector.url();
   if (url === undefined)
@@ -41,7 +40,7 @@ async function awaitDebugger({ stderr }: Io, port: number): Promise<void> {
       `the debugger cannot listen on port ${port}`,
       'use --inspect-port 0 to pick a free port',
     );
-  await stderr.write(
+  await print(
     `Waiting for a debugger. Use "node inspect ${new URL(url).host}", chrome://inspect, or ` +
       '"Attach" in your editor.\n',
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandFiles } from '../../../../src/app/cli/watch/watched-files.js';
+import { commandFiles } from '../../../../src/topics/algorithms/cli/watched-files.js';
 import { emptyFolder, writerIn } from '../../../folder.js';
 
 const folder = emptyFolder();
