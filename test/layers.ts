@@ -57,7 +57,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'commands',
     'cli library',
     'index.ts testing.ts fast-check.ts root-exports.ts topic.ts',
-    'explore.ts cli.ts program.ts',
+    'explore.ts cli.ts program.ts playground-page.ts playground-worker.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [
@@ -79,6 +79,8 @@ const TOPIC_ENTRIES = [
   'explore.ts',
   'cli.ts',
   'program.ts',
+  'playground-page.ts',
+  'playground-worker.ts',
 ];
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */

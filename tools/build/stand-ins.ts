@@ -15,7 +15,7 @@ export const STAND_INS: Readonly<Record<string, string>> = {
   'node:path/posix': 'path.ts',
   'node:process': 'commander.ts',
   'node:url': 'nothing.ts',
-  'node:util': 'values.ts',
+  'node:util': '../../../topics/algorithms/isolation/browser/node-util.ts',
   'node:vm': 'nothing.ts',
 };
 

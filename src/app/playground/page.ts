@@ -1,5 +1,5 @@
 import { openPlayground } from './playground.js';
 
-/* The script of the single-file playground. The site's copy has `python/page.ts` instead. */
+/* The script of the single-file playground. The site's copy has `python-page.ts` instead. */
 
 openPlayground();

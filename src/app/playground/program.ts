@@ -3,9 +3,11 @@ import type { FileRemark } from '../../explorer/browser/editing/source-editor.js
 import { embeddedText } from '../../explorer/browser/frame/embedded.js';
 import type { PageAssets } from '../../explorer/html.js';
 import type { NextStep } from '../../proof/next/next-step.js';
-import type { TracedRound } from '../../topics/algorithms/engine/runtime/simulator/trace.js';
-import type { PythonAssets } from '../../topics/algorithms/isolation/browser/python-assets.js';
-import { WorkerSupervisor } from '../../topics/algorithms/isolation/browser/supervisor.js';
+import {
+  type PythonAssets,
+  type TracedRound,
+  WorkerSupervisor,
+} from '../../topics/algorithms/playground-page.js';
 
 /** A command pipeline: each command's arguments, and the files available to the commands. */
 export interface ProgramInput {

@@ -6,11 +6,13 @@ import { hashesOf } from '../../explorer/html.js';
 import { errorSentences } from '../../report/chain/error-sentences.js';
 import { progressText } from '../../report/progress.js';
 import type { TaskDescription } from '../../support/work.js';
-import { serveAlgorithm } from '../../topics/algorithms/isolation/browser/algorithm-worker.js';
-import { preparePython } from '../../topics/algorithms/isolation/browser/run-in-worker.js';
-import { postToSupervisor } from '../../topics/algorithms/isolation/browser/supervisor.js';
-import { workerContext } from '../../topics/algorithms/isolation/browser/worker-context.js';
-import { serveQuestion } from '../../topics/algorithms/page/serve-question.js';
+import {
+  postToSupervisor,
+  preparePython,
+  serveAlgorithm,
+  serveQuestion,
+  workerContext,
+} from '../../topics/algorithms/playground-worker.js';
 import { type Captured, capture, type HostWithoutStreams } from '../program/capture.js';
 import { ObservedFiles } from './link/observed-files.js';
 import type {

@@ -1,7 +1,7 @@
 import { h } from '../../../explorer/browser/dom.js';
 import { button } from '../../../explorer/browser/widgets/controls.js';
 import { type Session, sessionIn } from '../../../explorer/editor/store/session.js';
-import type { OfferingFrame, RunnerOffer } from '../../../topics/algorithms/page/runner.js';
+import type { OfferingFrame, RunnerOffer } from '../../../topics/algorithms/playground-page.js';
 
 /** Shows an explorer page in a modal dialog. The page can be saved as a standalone file. */
 export class ExplorerDialog {

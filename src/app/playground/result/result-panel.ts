@@ -2,10 +2,9 @@ import { withColoursOfPage } from '../../../draw/render/svg-style.js';
 import { type Child, fill, h, set } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
 import { save } from '../../../explorer/browser/widgets/download.js';
-import type { TracedRound } from '../../../topics/algorithms/engine/runtime/simulator/trace.js';
+import { type TracedRound, traceTable } from '../../../topics/algorithms/playground-page.js';
 import type { Session } from '../session.js';
 import type { Evaluation } from './evaluate.js';
-import { traceTable } from './trace-table.js';
 
 /** The margin on each side of a diagram, in pixels. */
 const MARGIN = 16;

@@ -4,9 +4,11 @@ import type { FileRemark } from '../../../explorer/browser/editing/source-editor
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
 import { save, svgBlob } from '../../../explorer/browser/widgets/download.js';
 import { commandLineFault, commandsOf } from '../../../scenario/command-line.js';
-import type { PythonAssets } from '../../../topics/algorithms/isolation/browser/python-assets.js';
-import { isPython } from '../../../topics/algorithms/isolation/load/modules.js';
-import type { RunnerOffer } from '../../../topics/algorithms/page/runner.js';
+import {
+  isPython,
+  type PythonAssets,
+  type RunnerOffer,
+} from '../../../topics/algorithms/playground-page.js';
 import type { RunState } from '../link/link.js';
 import { PlaygroundProgram, type ProgramInput, type ProgramReport } from '../program.js';
 import type { Session } from '../session.js';

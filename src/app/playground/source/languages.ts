@@ -11,7 +11,7 @@ import { indentUnit } from '@codemirror/language';
 import { EditorState, type Extension, Prec } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { languageOf } from '../../../explorer/editor/language.js';
-import { isPython } from '../../../topics/algorithms/isolation/load/modules.js';
+import { isPython } from '../../../topics/algorithms/playground-page.js';
 
 /** Highlighting and indentation for a file. One that is not an algorithm has a sameview format. */
 export function languageIn(name: string): Extension {

@@ -1,11 +1,11 @@
-import { AlgorithmFaultError } from '../../../topics/algorithms/algorithm/fault.js';
-import type { PyodideSetup } from '../../../topics/algorithms/isolation/browser/pyodide.js';
-import { withPython } from '../../../topics/algorithms/isolation/browser/with-python.js';
-import { DEFAULT_OPTIONS } from '../../../topics/algorithms/isolation/external/options.js';
-import { loadWith } from '../../../topics/algorithms/isolation/load/load.js';
-import type { RunnerReply, RunnerRequest } from '../../../topics/algorithms/page/runner.js';
-import { errorReply, postReply, replyTo } from '../../../topics/algorithms/page/serve-question.js';
-import type { PythonRequest } from './runners.js';
+import { AlgorithmFaultError } from '../algorithm/fault.js';
+import type { PyodideSetup } from '../isolation/browser/pyodide.js';
+import { withPython } from '../isolation/browser/with-python.js';
+import { DEFAULT_OPTIONS } from '../isolation/external/options.js';
+import { loadWith } from '../isolation/load/load.js';
+import type { PythonRequest } from './python-runners.js';
+import type { RunnerReply, RunnerRequest } from './runner.js';
+import { errorReply, postReply, replyTo } from './serve-question.js';
 
 const ALIVE_EVERY_MS = 100;
 

@@ -1,16 +1,12 @@
 import { isByzantine } from '../../../model/failures/adversary.js';
 import { formatExecution } from '../../../model/notation/notation.js';
-import type { PyodideSetup } from '../../../topics/algorithms/isolation/browser/pyodide.js';
-import { pythonWorker } from '../../../topics/algorithms/isolation/browser/python-assets.js';
-import { WorkerSupervisor } from '../../../topics/algorithms/isolation/browser/supervisor.js';
-import type { AlgorithmSubject, RunPlace } from '../../../topics/algorithms/page/place.js';
-import type {
-  AlgorithmRunner,
-  RunnerOffer,
-  RunnerRequest,
-} from '../../../topics/algorithms/page/runner.js';
-import type { ShownRun } from '../../../topics/algorithms/page/shown-run.js';
-import { WorkerRunner } from '../../../topics/algorithms/page/worker-runner.js';
+import type { PyodideSetup } from '../isolation/browser/pyodide.js';
+import { pythonWorker } from '../isolation/browser/python-assets.js';
+import { WorkerSupervisor } from '../isolation/browser/supervisor.js';
+import type { AlgorithmSubject, RunPlace } from './place.js';
+import type { AlgorithmRunner, RunnerOffer, RunnerRequest } from './runner.js';
+import type { ShownRun } from './shown-run.js';
+import { WorkerRunner } from './worker-runner.js';
 
 /** A question, with what a worker needs to run the algorithm in Python. */
 export interface PythonRequest extends RunnerRequest {

@@ -1,11 +1,8 @@
 import { type Child, h, headerRow } from '../../../explorer/browser/dom.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import type {
-  TracedRound,
-  TracedStep,
-} from '../../../topics/algorithms/engine/runtime/simulator/trace.js';
-import { shownTrace } from '../../../topics/algorithms/report/refute/shown-trace.js';
-import { messageTexts, splitByMarks } from '../../../topics/algorithms/report/refute/trace.js';
+import type { TracedRound, TracedStep } from '../engine/runtime/simulator/trace.js';
+import { shownTrace } from '../report/refute/shown-trace.js';
+import { messageTexts, splitByMarks } from '../report/refute/trace.js';
 
 /** A counterexample's messages and states, round by round. What led to the violation is marked. */
 export function traceTable(rounds: readonly TracedRound[]): HTMLElement {

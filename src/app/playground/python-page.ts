@@ -1,7 +1,6 @@
 import { normalize } from 'pathe';
-import { openPlayground } from '../playground.js';
-import { downloadPython } from './download.js';
-import { PythonRunners } from './runners.js';
+import { downloadPython, PythonRunners } from '../../topics/algorithms/playground-page.js';
+import { openPlayground } from './playground.js';
 
 /* The script of the site's playground, which also runs Python. */
 

@@ -1,19 +1,16 @@
-import { AlgorithmFaultError } from '../../../topics/algorithms/algorithm/fault.js';
+import { AlgorithmFaultError } from '../algorithm/fault.js';
 import {
   type AlgorithmInput,
   performTask,
   post,
   reportPrinted,
-} from '../../../topics/algorithms/isolation/browser/algorithm-worker.js';
-import { prepareInterpreters } from '../../../topics/algorithms/isolation/browser/pyodide.js';
-import {
-  type PythonPreparation,
-  tellPage,
-} from '../../../topics/algorithms/isolation/browser/python-assets.js';
-import { withPython } from '../../../topics/algorithms/isolation/browser/with-python.js';
-import type { TaskResult } from '../../../topics/algorithms/isolation/job/task.js';
-import type { PythonRequest } from './runners.js';
-import { servePythonQuestion } from './serve-question.js';
+} from '../isolation/browser/algorithm-worker.js';
+import { prepareInterpreters } from '../isolation/browser/pyodide.js';
+import { type PythonPreparation, tellPage } from '../isolation/browser/python-assets.js';
+import { withPython } from '../isolation/browser/with-python.js';
+import type { TaskResult } from '../isolation/job/task.js';
+import { servePythonQuestion } from './python-question.js';
+import type { PythonRequest } from './python-runners.js';
 
 /* The script of a worker that runs Python, for one task or one request from an explorer page. */
 

@@ -1,8 +1,4 @@
-import {
-  listenToWorkers,
-  PYTHON_FILES,
-  type PythonAssets,
-} from '../../../topics/algorithms/isolation/browser/python-assets.js';
+import { listenToWorkers, PYTHON_FILES, type PythonAssets } from './python-assets.js';
 
 let download: Promise<PythonAssets> | undefined;
 

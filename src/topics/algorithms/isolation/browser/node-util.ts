@@ -1,4 +1,6 @@
-import { deepEquality } from '../../../topics/algorithms/isolation/load/equality.js';
+import { deepEquality } from '../load/equality.js';
+
+/* The stand-in for `node:util` in a browser. */
 
 export { format, type InspectOptions, inspect } from 'node-inspect-extracted';
 

@@ -1,8 +1,8 @@
 import { dirname, join } from 'pathe';
-import { readableText } from '../../../support/input/bytes.js';
-import { translate } from '../../../topics/algorithms/isolation/browser/import-module.js';
-import { workerContext } from '../../../topics/algorithms/isolation/browser/worker-context.js';
-import { isPython } from '../../../topics/algorithms/isolation/load/modules.js';
+import { readableText } from '../../../../support/input/bytes.js';
+import { isPython } from '../load/modules.js';
+import { translate } from './import-module.js';
+import { workerContext } from './worker-context.js';
 
 type Contents = ReadonlyMap<string, Uint8Array>;
 
