@@ -46,8 +46,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'draw/': ['model', 'layout', 'render', 'board graph table', 'output', 'index.ts'],
   'topics/': ['algorithms replication rollback-recovery', 'teaching'],
   'topics/algorithms/': [
-    'codes.ts',
-    'reported-codes.ts',
+    'catalogue.ts json-headers.ts',
     'algorithm',
     'engine',
     'analyses',
@@ -57,7 +56,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'commands',
     'cli library',
     'index.ts testing.ts fast-check.ts root-exports.ts topic.ts',
-    'explore.ts cli.ts program.ts playground-page.ts playground-worker.ts',
+    'explore.ts cli.ts playground-page.ts playground-worker.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [
@@ -78,7 +77,9 @@ const TOPIC_ENTRIES = [
   'root-exports.ts',
   'explore.ts',
   'cli.ts',
-  'program.ts',
+  'explore-subject.ts',
+  'catalogue.ts',
+  'json-headers.ts',
   'playground-page.ts',
   'playground-worker.ts',
 ];

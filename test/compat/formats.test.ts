@@ -1,11 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FORMATS, type Format } from '../../src/support/input/format.js';
-import {
-  REFUTATION,
-  RUN_RESULT,
-  VALENCE,
-} from '../../src/topics/algorithms/report/refute/formats.js';
+import { REFUTATION, RUN_RESULT, VALENCE } from '../../src/topics/algorithms/json-headers.js';
 
 test('the manual lists every format with its latest version', () => {
   const page = readFileSync(new URL('../../docs/formats.md', import.meta.url), 'utf8');

@@ -1,5 +1,5 @@
 import type { Answer } from '../../../report/answer.js';
-import { CATALOGUE } from '../algorithm/bundled/catalogue.js';
+import { CATALOGUE } from '../catalogue.js';
 
 /** The answer of `refute --list`: the bundled algorithms, each with the command that tests it. */
 export function bundledList(): Answer {

@@ -9,9 +9,9 @@ import { count, plural } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { list } from '../../../support/text/list.js';
 import { bundledName } from '../algorithm/bundled/bundled.js';
-import { CATALOGUE } from '../algorithm/bundled/catalogue.js';
 import { propertyName } from '../analyses/explanation.js';
 import type { Judgement } from '../analyses/plan/refutation.js';
+import { CATALOGUE } from '../catalogue.js';
 import { leftoverNames } from '../report/refute/reading.js';
 import type { ProblemOptions } from './options.js';
 

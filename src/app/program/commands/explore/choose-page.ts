@@ -20,7 +20,6 @@ import { commandOf, loadAlgorithmPage } from '../../../../topics/algorithms/expl
 import { logOptions } from '../../../../topics/rollback-recovery/explore.js';
 import type { SubjectOptions } from './options.js';
 import { type RunFormat, runFormatOf } from './run-format.js';
-import { runSubject } from './run-subject.js';
 
 /* The one place that chooses among the subjects of `explore`: an algorithm, a run or a proof. */
 
@@ -169,6 +168,7 @@ async function pageOfRun(
   options: OrByzantine<SubjectOptions>,
 ): Promise<Answer> {
   context.assertApplicable('otherPage');
+  const { runSubject } = await import('./run-subject.js');
   const page = await runSubject(context, files, format, options).then(
     (subject) => ({ subject }),
     (failure: unknown) => errorPageFor(failure, options),

@@ -5,8 +5,12 @@ import type { InputFile } from '../../../../commands/framework/input/input.js';
 import type { OrByzantine } from '../../../../commands/model/model-of.js';
 import { assertTextbookAnswers } from '../../../../commands/model/question.js';
 import type { PageSubject, SubjectResult } from '../../../../explorer/subject/subject.js';
-import { headerIn, loadSubjects } from '../../../../topics/replication/explore.js';
-import { loadRunSubject, logOptions } from '../../../../topics/rollback-recovery/explore.js';
+import {
+  headerIn,
+  subjectOfStory,
+  subjectOfTrace,
+} from '../../../../topics/replication/explore-subject.js';
+import { logOptions, subjectOfRun } from '../../../../topics/rollback-recovery/explore-subject.js';
 import type { SubjectOptions } from './options.js';
 import type { RunFormat } from './run-format.js';
 
@@ -46,13 +50,9 @@ async function subjectOf(
   const header = await headerIn(context, options.header);
   if (header && logOptions(options))
     throw usageError('--header cannot be used with a vector-clock log');
-  if (format === 'run') {
-    const { subjectOfRun } = await loadRunSubject();
-    return subjectOfRun(context, files, name, options);
-  }
+  if (format === 'run') return subjectOfRun(context, files, name, options);
 
   if (options.crash !== undefined) throw usageError('--crash requires a run file');
-  const { subjectOfStory, subjectOfTrace } = await loadSubjects();
   if (format === 'replication') return subjectOfStory(file, name);
   return subjectOfTrace(context, file, name, header);
 }

@@ -14,10 +14,10 @@ import type { HexagonRun } from '../../engine/adversary/byzantine/hexagon.js';
 import type { TracedMessage, TracedRound } from '../../engine/runtime/simulator/trace.js';
 import type { SearchStop } from '../../engine/search/extent.js';
 import type { ForgeryScope } from '../../engine/search/forgeries/scope.js';
+import { REFUTATION, RUN_RESULT } from '../../json-headers.js';
 import { assumptionsData } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 import { boundDescription, earlyDecisionBound } from './coverage.js';
-import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
 
 /*

@@ -1,5 +1,6 @@
 import { FORGES } from '../../../../model/failures/adversary.js';
 import type { ForEachOption } from '../../algorithm/setting.js';
+import { REFUTATION, RUN_RESULT } from '../../json-headers.js';
 import { plainRuns, verdictBasisFields } from './assumption-schema.js';
 import {
   causes,
@@ -20,7 +21,6 @@ import {
   violation,
 } from './common-schema.js';
 import { forgeries, malformed } from './forgery-schema.js';
-import { REFUTATION, RUN_RESULT } from './formats.js';
 import { trace } from './trace-schema.js';
 
 const options: ForEachOption<object> = {

@@ -1,3 +1,4 @@
+import { VALENCE } from '../../json-headers.js';
 import {
   coin,
   counted,
@@ -12,7 +13,6 @@ import {
   texts,
   violation,
 } from '../refute/common-schema.js';
-import { VALENCE } from '../refute/formats.js';
 
 const configuration = object({
   execution: { ...text, description: 'The inputs and the failures so far, in execution notation.' },

@@ -1,11 +1,13 @@
-import type { Context } from '../../../commands/framework/host/context.js';
-import type { InputFile } from '../../../commands/framework/input/input.js';
-import type { SubjectResult } from '../../../explorer/subject/subject.js';
-import { replicationSubject, traceSubject } from '../page/subject.js';
-import type { TraceHeader } from '../trace/event.js';
-import { recordTrace } from '../trace/recorded-trace.js';
-import { playStoryFile } from './story.js';
-import { isRegularFile } from './trace-options.js';
+import type { Context } from '../../commands/framework/host/context.js';
+import type { InputFile } from '../../commands/framework/input/input.js';
+import type { SubjectResult } from '../../explorer/subject/subject.js';
+import { playStoryFile } from './commands/story.js';
+import { isRegularFile } from './commands/trace-options.js';
+import { replicationSubject, traceSubject } from './page/subject.js';
+import type { TraceHeader } from './trace/event.js';
+import { recordTrace } from './trace/recorded-trace.js';
+
+export { headerIn } from './commands/trace-options.js';
 
 /** Plays a story, and returns it as the subject of a page. */
 export async function subjectOfStory(file: InputFile, name: string): Promise<SubjectResult> {
