@@ -56,7 +56,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'commands',
     'cli library',
     'index.ts testing.ts fast-check.ts root-exports.ts topic.ts',
-    'explore.ts cli.ts playground-page.ts playground-worker.ts',
+    'explore.ts cli.ts playground-page.ts playground-worker.ts imported-files.ts',
   ],
   'topics/algorithms/engine/': ['runtime', 'adversary', 'search', 'plain-runs', 'counterexample'],
   'topics/algorithms/analyses/': [
@@ -82,6 +82,7 @@ const TOPIC_ENTRIES = [
   'json-headers.ts',
   'playground-page.ts',
   'playground-worker.ts',
+  'imported-files.ts',
 ];
 
 /** A file of `src` imports another one, or a package; paths begin in `src`. */

@@ -1,7 +1,6 @@
 /* What the playground's worker needs to load and run algorithms. The page must not import it. */
 
 export { serveAlgorithm } from './isolation/browser/algorithm-worker.js';
-export { importedFiles } from './isolation/browser/imported-files.js';
 export { preparePython } from './isolation/browser/run-in-worker.js';
 export { postToSupervisor } from './isolation/browser/supervisor.js';
 export { workerContext } from './isolation/browser/worker-context.js';

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'pathe';
 import type { Files } from '../../../commands/framework/host/files.js';
 import { MemoryFiles } from '../../../commands/framework/host/memory-files.js';
-import { importedFiles } from '../../../topics/algorithms/playground-worker.js';
+import { importedFiles } from '../../../topics/algorithms/imported-files.js';
 
 /** In-memory files that report which of the original ones a command reads, once for each. */
 export class ObservedFiles extends MemoryFiles {

@@ -1,8 +1,8 @@
 import { dirname, join } from 'pathe';
-import { readableText } from '../../../../support/input/bytes.js';
-import { isPython } from '../load/modules.js';
-import { translate } from './import-module.js';
-import { workerContext } from './worker-context.js';
+import { readableText } from '../../support/input/bytes.js';
+import { translate } from './isolation/browser/import-module.js';
+import { workerContext } from './isolation/browser/worker-context.js';
+import { isPython } from './isolation/load/modules.js';
 
 type Contents = ReadonlyMap<string, Uint8Array>;
 
