@@ -71,13 +71,15 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 
 /** The names of the entry files that a topic may have at the top of its folder. */
 const TOPIC_ENTRIES = [
+  'topic.ts',
   'index.ts',
   'testing.ts',
   'fast-check.ts',
   'root-exports.ts',
   'explore.ts',
-  'cli.ts',
   'explore-subject.ts',
+  'step-page.ts',
+  'cli.ts',
   'catalogue.ts',
   'json-headers.ts',
   'playground-page.ts',
