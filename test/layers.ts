@@ -46,7 +46,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'draw/': ['model', 'layout', 'render', 'board graph table', 'output', 'index.ts'],
   'topics/': ['algorithms replication rollback-recovery', 'teaching'],
   'topics/algorithms/': [
-    'catalogue.ts json-headers.ts',
+    'catalogue.ts codes.ts json-headers.ts',
+    'reported-codes.ts',
     'algorithm',
     'engine',
     'analyses',
@@ -72,6 +73,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 /** The names of the entry files that a topic may have at the top of its folder. */
 const TOPIC_ENTRIES = [
   'topic.ts',
+  'codes.ts',
   'index.ts',
   'testing.ts',
   'fast-check.ts',
