@@ -13,23 +13,6 @@ export function buildGraph(
   return { nodes, ...sparseRows(nodes, emit) };
 }
 
-/** Marks the `sources` and all nodes that can be reached from them. */
-export function markReachable(
-  { starts, items }: Graph,
-  sources: Iterable<number>,
-  marked: Uint8Array,
-): void {
-  const todo: number[] = [];
-  const visit = (node: number): void => {
-    if (marked[node]) return;
-    marked[node] = 1;
-    todo.push(node);
-  };
-  for (const source of sources) visit(source);
-  for (let node = todo.pop(); node !== undefined; node = todo.pop())
-    for (let i = starts[node]!; i < starts[node + 1]!; i++) visit(items[i]!);
-}
-
 /**
  * The strongly connected component of each node (iterative Tarjan 1972). Components are numbered
  * from 0 in reverse topological order, so an edge between two of them leads to the smaller number.

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../../src/model/events/run.js';
 import { forEachUndoMask, garbage } from '../../../src/topics/rollback-recovery/garbage.js';
-import { markReachable } from '../../../src/topics/rollback-recovery/graph.js';
 import {
   type CheckpointPattern,
   patternOf,
@@ -15,6 +14,7 @@ import {
 import { simulate } from '../../../src/topics/rollback-recovery/simulate.js';
 import { workload } from '../../../src/topics/rollback-recovery/workload.js';
 import { draws, law } from '../../law.js';
+import { markReachable } from './mark-reachable.js';
 import { aCase, always } from './runs.js';
 
 always('a checkpoint is garbage exactly if no crash now would restore it', ({ run }) => {

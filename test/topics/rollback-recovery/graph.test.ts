@@ -1,11 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import {
-  buildGraph,
-  components,
-  markReachable,
-} from '../../../src/topics/rollback-recovery/graph.js';
+import { buildGraph, components } from '../../../src/topics/rollback-recovery/graph.js';
 import { draws, law } from '../../law.js';
+import { markReachable } from './mark-reachable.js';
 
 const aGraph = fc
   .tuple(

@@ -1,9 +1,5 @@
 import { type Cut, presentCut } from '../../../src/topics/rollback-recovery/cut.js';
-import {
-  buildGraph,
-  type Graph,
-  markReachable,
-} from '../../../src/topics/rollback-recovery/graph.js';
+import { buildGraph, type Graph } from '../../../src/topics/rollback-recovery/graph.js';
 import {
   type CheckpointPattern,
   delivered,
@@ -15,6 +11,7 @@ import {
   type RollbackGraph,
   rollbackGraph,
 } from '../../../src/topics/rollback-recovery/rollback-graph.js';
+import { markReachable } from './mark-reachable.js';
 
 /* Two algorithms from the literature, which must find the same recovery line as `recover`. */
 
