@@ -23,7 +23,7 @@ export function describeChain(
     case 'unfinished': {
       const { shard, question } = goal;
       const required = metRequirement(goal, verdict);
-      const proven = { ...checked.verdict, shard, question, statements, hasGoals, required };
+      const proven = { ...checked.kernelVerdict, shard, question, statements, hasGoals, required };
       const answer = provenAnswer(file.name, proven, first, why, hints);
       const decision = { kind: 'accepted', model: checked.model, statements, proven } as const;
       return { ...answer, decision };

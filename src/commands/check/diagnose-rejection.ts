@@ -70,23 +70,23 @@ async function blameOption(
 /** Blames a range of sizes if the chain's executions have the inputs for one other size. */
 async function blameFixedSize(
   { shown, diagnostics: [diagnostic] }: Diagnosis,
-  { replacedProcesses }: CheckGoal,
+  { rangeN }: CheckGoal,
 ): Promise<Blame | undefined> {
   const { source } = shown;
   const size = misfitLengthIn(shown);
-  if (replacedProcesses === undefined || source === undefined || size === undefined) {
+  if (rangeN === undefined || source === undefined || size === undefined) {
     return undefined;
   }
 
   // Inputs such as 0^{n-1} have the wrong length for every size.
   const { model } = source.options.requirements ?? {};
   const requirements = { model: model && { ...model, n: size } };
-  const atOwnSize = await checkAgain(source, { requirements, processes: size, gaps: 'reject' });
+  const atOwnSize = await checkAgain(source, { requirements, replacementN: size, gaps: 'reject' });
   if (atOwnSize.model === undefined || misfitLengthIn(atOwnSize) !== undefined) {
     return undefined;
   }
 
-  const message = `this chain is only for n=${size}, but the range includes n=${replacedProcesses}`;
+  const message = `this chain is only for n=${size}, but the range includes n=${rangeN}`;
   const hint =
     `use -n ${size} for the file as it is, or write its executions in terms of n, ` +
     'as in 0^n or α^n';

@@ -13,13 +13,13 @@ export async function evidenceOf(
   if (checked.status === 'rejected') {
     return faultEvidence(checked, listsAllErrors);
   }
-  if (checked.verdict === undefined) {
+  if (checked.kernelVerdict === undefined) {
     return { kind: 'incomplete' };
   }
 
   const [gap] = checked.gaps;
   const gaps = gap && { firstAt: gap.at, areUndecided: checked.status === 'undecided' };
-  return { ...chainEvidence(checked.verdict), gaps };
+  return { ...chainEvidence(checked.kernelVerdict), gaps };
 }
 
 /** The faults of a chain whose pieces do not join are those of the pieces. */

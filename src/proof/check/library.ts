@@ -64,7 +64,7 @@ export async function judgeChain(
   if (checked.status === 'rejected') return checked.faulty;
   if (checked.status === 'sketch') throw new Error('a gap was not reported as a fault');
   if (checked.status !== 'undecided') {
-    const { verdict, first } = checked;
+    const { kernelVerdict: verdict, first } = checked;
     return { kind: 'accepted', verdict, ...(first !== 0 && { first }) };
   }
 

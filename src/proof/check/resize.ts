@@ -7,12 +7,15 @@ import { suppliedModel } from '../requirements/requirements.js';
 import type { ChainCheckOptions } from './options.js';
 import { type ReadChain, readAndCheck } from './read-and-check.js';
 
-/** Returns the options to check a text with. If it states another n, this takes a trial check. */
-export async function tryResizing(
+/**
+ * Returns the options to check a text with, which keep `replacesN` only if the text fits the
+ * required n. If the text states another n, finding that out takes a trial check of all of it.
+ */
+export async function decideReplacingN(
   preview: ChainPreview,
   requested: ChainCheckOptions,
 ): Promise<ChainCheckOptions> {
-  return (await fitsRequiredSize(preview, requested)) ? requested : withoutResizing(requested);
+  return (await fitsRequiredSize(preview, requested)) ? requested : withoutReplacingN(requested);
 }
 
 /**
@@ -29,7 +32,7 @@ async function fitsRequiredSize(
     return false;
   }
 
-  const options = { requirements, processes: requiredN, perform, gaps: 'decide' } as const;
+  const options = { requirements, replacementN: requiredN, perform, gaps: 'decide' } as const;
   const resized = await checkCopy(wholeText, input.reading, options);
   if (resized.faults.isEmpty) {
     return true;
@@ -42,7 +45,7 @@ async function fitsRequiredSize(
 }
 
 /** Returns the options under which a text keeps the n of its own model line. */
-export function withoutResizing(options: ChainCheckOptions): ChainCheckOptions {
+export function withoutReplacingN(options: ChainCheckOptions): ChainCheckOptions {
   const { replacesN, ...requirements } = options.requirements ?? {};
   return replacesN ? { ...options, requirements } : options;
 }

@@ -6,7 +6,7 @@ import { diagnosticOf, namingInstance } from '../../support/input/diagnostic.js'
 import { faultyChain } from '../faults/faults.js';
 import { provesBound } from '../requirements/backwards-proof.js';
 import type { ChainContents, CheckedChain, CheckedSource } from './checked-chain.js';
-import { type ChainCheckOptions, run } from './options.js';
+import { type ChainCheckOptions, readsPastLacks, run } from './options.js';
 import type { ReadChain } from './read-and-check.js';
 
 /* The code for gaps is imported on demand, because most chains have none. */
@@ -44,14 +44,17 @@ export function addFalseGaps(faults: ReadChain['faults'], gaps: readonly Decided
   }
 }
 
-/** Gives a chain its status. `CheckedChain` says what each status means. */
+/**
+ * Gives a chain its status, which only says what the kernel has found. Whether that is enough is up
+ * to `judge`: a `proof` may have too few rounds, and `--claim similar` accepts an `unfinished` one.
+ */
 export async function statusOf(
   chain: ReadChain,
   gaps: readonly DecidedGap[],
   options: ChainCheckOptions,
   source: CheckedSource | undefined,
 ): Promise<CheckedChain> {
-  const { model, faults, verdict, first, requirements, steps, definitions, statements } = chain;
+  const { model, faults, first, requirements, steps, definitions, statements } = chain;
   const contents: ChainContents = { first, requirements, steps, gaps, definitions, statements };
 
   if (!model || !faults.isEmpty) {
@@ -62,18 +65,19 @@ export async function statusOf(
     }
 
     const faulty = faultyChain(chain, model, first, options.all ?? false);
-    const lacks = options.goal && !faults.hasError ? faults.lacks : undefined;
+    const lacks = readsPastLacks(options) && !faults.hasError ? faults.lacks : undefined;
     return { ...contents, status: 'rejected', model, faulty, lacks, source };
   }
 
-  if (!verdict) {
+  const kernelVerdict = chain.verdict;
+  if (!kernelVerdict) {
     return { ...contents, status: 'undecided', model, diagnostic: PARTLY_READ };
   }
   if (gaps.length > 0) {
-    return sketchStatus(verdict, contents, options);
+    return sketchStatus(kernelVerdict, contents, options);
   }
-  const status = provesBound(verdict) ? 'proof' : 'unfinished';
-  return { ...contents, status, model: verdict.model, verdict, source };
+  const status = provesBound(kernelVerdict) ? 'proof' : 'unfinished';
+  return { ...contents, status, model: kernelVerdict.model, kernelVerdict, source };
 }
 
 const PARTLY_READ = diagnosticOf(
@@ -84,30 +88,37 @@ const PARTLY_READ = diagnosticOf(
 
 /**
  * Gives the status of a chain with gaps, none of which is known to be false.
- * @param verdict what the chain proves if all its gaps hold
+ * @param kernelVerdict what the chain proves if all its gaps hold
  */
 async function sketchStatus(
-  verdict: Accepted,
+  kernelVerdict: Accepted,
   contents: ChainContents,
   options: ChainCheckOptions,
 ): Promise<CheckedChain> {
-  const { model } = verdict;
+  const { model } = kernelVerdict;
   for (const { noChain, at } of contents.gaps) {
     if (noChain) {
       const diagnostic = namingInstance({ ...noChain, at });
-      return { ...contents, status: 'undecided', model, verdict, diagnostic };
+      return { ...contents, status: 'undecided', model, kernelVerdict, diagnostic };
     }
   }
 
   const { checkFilled, sketchOf } = await import('../../similarity/connect/fill-gaps.js');
-  const sketch = sketchOf(verdict, contents.gaps, options.shownFirst ?? contents.first);
+  const sketch = sketchOf(kernelVerdict, contents.gaps, options.shownFirst ?? contents.first);
 
   // The links that fill the gaps come from a generator, so only the kernel can confirm them.
   if (options.gaps === 'check' || options.gaps === 'accept') {
     const tooLong = await run(options, 'checking gaps', checkFilled(sketch, options.share));
     if (tooLong) {
-      return { ...contents, status: 'undecided', model, verdict, diagnostic: tooLong, sketch };
+      return {
+        ...contents,
+        status: 'undecided',
+        model,
+        kernelVerdict,
+        diagnostic: tooLong,
+        sketch,
+      };
     }
   }
-  return { ...contents, status: 'sketch', model, verdict, sketch };
+  return { ...contents, status: 'sketch', model, kernelVerdict, sketch };
 }

@@ -255,5 +255,5 @@ export function optionsFor(options: ChainCheckOptions, model: Model): ChainCheck
   const required = requirements.model && { ...requirements.model, n: model.n, ...rounds };
   // The required ends are executions of the other size.
   const resized = { ...requirements, model: required, from: undefined, to: undefined };
-  return { ...options, processes: model.n, requirements: resized, ends: undefined };
+  return { ...options, replacementN: model.n, requirements: resized, ends: undefined };
 }

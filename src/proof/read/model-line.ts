@@ -15,7 +15,7 @@ import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
 /** What the caller knows about a chain's model. It supplies whatever the text lacks. */
 export interface SuppliedModel extends Partial<Model> {
   /** Whether `n` replaces the one in the text. With `if-valid`, only if the model stays valid. */
-  readonly overridesN?: boolean | 'if-valid' | undefined;
+  readonly replacesN?: boolean | 'if-valid' | undefined;
   /** Whether a line without rounds means those of the whole bound, and not f. */
   readonly defaultsToWholeBound?: boolean | undefined;
   /** The problem of a chain whose model states none. */
@@ -49,7 +49,7 @@ export function modelGrammar(version: number, supplied: SuppliedModel): ModelGra
 
 /** The supplied model, if it is valid and can replace the whole model line. */
 export function completeModel(supplied: SuppliedModel): Model | undefined {
-  const { overridesN: _, defaultProblem: __, defaultsToWholeBound: ___, ...model } = supplied;
+  const { replacesN: _, defaultProblem: __, defaultsToWholeBound: ___, ...model } = supplied;
   const isComplete = [model.n, model.f, model.rounds].every((it) => it !== undefined);
   return isComplete && !modelFault(model as Model) ? (model as Model) : undefined;
 }
@@ -80,10 +80,10 @@ export function chainModel(line: ModelLine, supplied: SuppliedModel): Model {
 }
 
 function withSuppliedN(model: Model, supplied: SuppliedModel): Model {
-  const { n = model.n, overridesN } = supplied;
+  const { n = model.n, replacesN } = supplied;
   const resized = { ...model, n };
-  const isInvalid = overridesN === 'if-valid' && modelFault(withDefaultProblem(resized, supplied));
-  return overridesN && !isInvalid ? resized : model;
+  const isInvalid = replacesN === 'if-valid' && modelFault(withDefaultProblem(resized, supplied));
+  return replacesN && !isInvalid ? resized : model;
 }
 
 export function modelOfLine(line: ModelLine, defaults: Partial<Model> = {}): Model {

@@ -123,8 +123,8 @@ export function provesBoundUnder(
 /** The options of `checkChain` that give its requirements. Some depend on the chain's model. */
 export interface RequirementOptions {
   readonly requirements?: ChainRequirements | undefined;
-  /** The number of processes, whichever one the text states. */
-  readonly processes?: number | undefined;
+  /** Replaces the n in the model line. Unlike `replacesN`, it does so even if it does not fit. */
+  readonly replacementN?: number | undefined;
   /**
    * What happens if the text states another problem than the requirements. By default, that is a
    * fault. Without a required model, `text` uses the text's problem. `requirements` always uses
@@ -136,17 +136,20 @@ export interface RequirementOptions {
 }
 
 /** What the question supplies if a chain's model line lacks it. */
-export function suppliedModel({ requirements = {}, processes }: RequirementOptions): SuppliedModel {
+export function suppliedModel({
+  requirements = {},
+  replacementN,
+}: RequirementOptions): SuppliedModel {
   const { problem: stated, ...size } = requirements.model ?? {};
   const problem = chainProblem(stated ?? requirements.problem);
-  const n = processes ?? (requirements.replacesN ? size.n : undefined);
-  const override = n !== undefined && { n, overridesN: true };
+  const n = replacementN ?? (requirements.replacesN ? size.n : undefined);
+  const replacement = n !== undefined && { n, replacesN: true };
   const defaultProblem = requirements.problem ?? stated;
   const claimsWholeBound = requirements.claim === 'bound' && size.rounds === undefined;
   const wholeBound = (requirements.leavesRoundsOpen || claimsWholeBound) && {
     defaultsToWholeBound: true,
   };
-  return { ...size, ...(problem && { problem }), ...override, defaultProblem, ...wholeBound };
+  return { ...size, ...(problem && { problem }), ...replacement, defaultProblem, ...wholeBound };
 }
 
 /** The model in which a chain is checked and the requirements on it, given its own model. */

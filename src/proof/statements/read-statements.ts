@@ -71,7 +71,7 @@ export async function readStatements(
   const { reading } = input;
   const start = (header: ChainHeader): StatementReader => new StatementReader(header);
   // The header may be valid only for its own n. It then keeps that n, and fails the requirement.
-  const known: SuppliedModel = { ...supplied, overridesN: supplied.overridesN && 'if-valid' };
+  const known: SuppliedModel = { ...supplied, replacesN: supplied.replacesN && 'if-valid' };
   const grammar = new ChainGrammar<StatementText, StatementReader>(known, reading, start);
   const text = await read(input, () => new TextReader(grammar, undefined, reading));
   return { header: grammar.body!.header, text };

@@ -71,7 +71,11 @@ const REQUIREMENTS: readonly (readonly [ChainRequirements, boolean])[] = [
 function resultOf(checked: CheckedChain): object {
   const { status, requirements, gaps } = checked;
   if (status !== 'rejected') {
-    return { status, gaps: gaps.length, verdict: 'verdict' in checked && checked.verdict };
+    return {
+      status,
+      gaps: gaps.length,
+      verdict: 'kernelVerdict' in checked && checked.kernelVerdict,
+    };
   }
   const faults = explainFaults(checked.faulty, requirements, 'all');
   return { status, gaps: gaps.length, ...checked.faulty, faults };
@@ -84,8 +88,8 @@ function outlineOf(checked: CheckedChain): object {
     return {
       status,
       gaps: gaps.length,
-      claim: checked.verdict?.claim,
-      links: checked.verdict?.links,
+      claim: checked.kernelVerdict?.claim,
+      links: checked.kernelVerdict?.links,
     };
   }
   const faults = explainFaults(checked.faulty, requirements, 'all');
@@ -120,8 +124,8 @@ law(
     const checked = await checkChain(text, options);
 
     if (premise(!spoiler && allowsProof)) {
-      const verdict = { claim: 'bound', model, links: lines.length - 1 };
-      expect(checked).toMatchObject({ status: 'proof', verdict });
+      const kernelVerdict = { claim: 'bound', model, links: lines.length - 1 };
+      expect(checked).toMatchObject({ status: 'proof', kernelVerdict });
       return;
     }
 

@@ -29,7 +29,7 @@ export async function outcomeOf(
       return `sketch with gaps on lines ${[...lines].sort()}`;
     }
     default: {
-      const ends = [checked.verdict.start, checked.verdict.end];
+      const ends = [checked.kernelVerdict.start, checked.kernelVerdict.end];
       const [start, end] = ends.map((it) => briefExecution(it, checked.first));
       return `${checked.status} from ${start} to ${end}`;
     }

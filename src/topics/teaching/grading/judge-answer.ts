@@ -40,7 +40,7 @@ export async function judgeAnswer(
     { reading, all: false },
   );
   const provesStandardBound =
-    withAnyEnds.status === 'unfinished' && needsStandardValidity(withAnyEnds.verdict);
+    withAnyEnds.status === 'unfinished' && needsStandardValidity(withAnyEnds.kernelVerdict);
   return provesStandardBound ? { status: 'standard-validity' } : judged;
 }
 
@@ -57,7 +57,7 @@ export async function judgeReversedAnswer(
   const judged = await checkAnswer(answer, { ...requirements, claim: 'similar' }, { reading, all });
   if (judged.status === 'rejected' || judged.status === 'undecided') return judged;
 
-  const { model, start, end } = judged.verdict;
+  const { model, start, end } = judged.kernelVerdict;
   const reversed = { model, start: end, end: start };
   if (isRight(reversed, requirements)) return judged;
   return !requirements.problem && needsStandardValidity(reversed)
@@ -101,10 +101,10 @@ async function checkAnswer(
   } as const;
   const check = async (processes?: number): Promise<JudgedAnswer> => {
     const input = await openInput(withPauses(answer.bytes, answer.pause), reading);
-    const checked = await checkChain(input, { ...options, processes });
+    const checked = await checkChain(input, { ...options, replacementN: processes });
     if (checked.status === 'sketch') throw new Error('a gap was not rejected');
     const isValid = checked.status === 'proof' || checked.status === 'unfinished';
-    return { ...checked, isRight: isValid && isRight(checked.verdict, requirements) };
+    return { ...checked, isRight: isValid && isRight(checked.kernelVerdict, requirements) };
   };
 
   const n = requirements.model?.n;
