@@ -1,21 +1,21 @@
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
 import type { FinalVerdict } from '../../proof/verdict/judge.js';
-import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import { describeFault, describeProven } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
-import { sketchAnswer } from '../../report/chain/sketch.js';
+import { describeSketch } from '../../report/chain/sketch.js';
 import type { InputFile } from '../framework/input/input.js';
-import type { CheckerAnswer } from './checker-answer.js';
+import type { CheckerDescription } from './checker-answer.js';
 import type { CheckGoal } from './goal.js';
 import type { CheckerSettings } from './request.js';
 
-/** Returns the answer for a chain in which no step is known to be false. */
+/** Describes a chain in which no step is known to be false. */
 export function describeChain(
   file: InputFile,
   checked: Exclude<CheckedChain, RejectedChain>,
   verdict: FinalVerdict,
   goal: CheckGoal,
   { why, hints, hasGoals = false }: CheckerSettings,
-): CheckerAnswer {
+): CheckerDescription {
   const { statements, first } = checked;
 
   switch (checked.status) {
@@ -24,14 +24,14 @@ export function describeChain(
       const { shard, question } = goal;
       const required = metRequirement(goal, verdict);
       const proven = { ...checked.kernelVerdict, shard, question, statements, hasGoals, required };
-      const answer = provenAnswer(file.name, proven, first, why, hints);
+      const description = describeProven(file.name, proven, first, why, hints);
       const decision = { kind: 'accepted', model: checked.model, statements, proven } as const;
-      return { ...answer, decision };
+      return { ...description, decision };
     }
     case 'sketch':
-      return sketchAnswer(file.name, checked.sketch, verdict, { statements, why, hints });
+      return describeSketch(file.name, checked.sketch, verdict, { statements, why, hints });
     case 'undecided':
-      return faultAnswer({ kind: 'incomplete', file: file.name, diagnostic: checked.diagnostic });
+      return describeFault({ kind: 'incomplete', file: file.name, diagnostic: checked.diagnostic });
   }
 }
 

@@ -3,10 +3,10 @@ import { briefExecution, formatExecution } from '../../model/notation/notation.j
 import type { ProofError } from '../../proof/lemmas/errors/explain.js';
 import { describePropagation } from '../../similarity/link/explain-difference.js';
 import { count } from '../../support/text/count.js';
-import type { CheckAnswer } from '../answer.js';
 import { renderAdvice, renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
-import { faultAnswer, verdictHead } from './check-answer.js';
+import { describeFault, verdictHead } from './check-answer.js';
+import type { ProofDescription } from './description.js';
 import { proofErrorSentences } from './error-sentences.js';
 import { renderComparisons } from './similarity.js';
 import { viewTable } from './view-table.js';
@@ -19,15 +19,19 @@ const TRAIL_ENDS = 4;
 /** With more processes, one of them is an example for the others. */
 const MAX_COMPARED = 12;
 
-/** The answer for a rejected proof with lemmas, with one instance of its error. */
-export function proofErrorAnswer(file: string, model: Model, error: ProofError): CheckAnswer {
+/** Describes a rejected proof with lemmas, with one instance of its error. */
+export function describeProofError(
+  file: string,
+  model: Model,
+  error: ProofError,
+): ProofDescription {
   const { diagnostic, details } = error;
-  const answer = faultAnswer({ kind: 'rejected', file, diagnostic, model, links: 0 });
-  if (details === undefined) return answer;
+  const description = describeFault({ kind: 'rejected', file, diagnostic, model, links: 0 });
+  if (details === undefined) return description;
   const { code, at } = diagnostic;
   return {
-    ...answer,
-    data: { ...answer.data, instance: instanceData(details) },
+    ...description,
+    data: { ...description.data, instance: instanceData(details) },
     findings: [{ source: file, diagnostic, sentences: proofErrorSentences(error) }],
     text: (screen) => {
       const { style } = screen;

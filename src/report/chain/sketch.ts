@@ -9,7 +9,6 @@ import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
 import { groupBy } from '../../support/collections/groups.js';
 import { count, grouped, groupedCount } from '../../support/text/count.js';
 import { exactNumber } from '../../support/text/json.js';
-import type { CheckAnswer } from '../answer.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { verdictHead } from './check-answer.js';
@@ -19,13 +18,14 @@ import {
   validityRemarks,
   whatIsMissing,
 } from './conclusion.js';
+import type { ProofDescription } from './description.js';
 import { breakOffSentence, readingLines, statementsData } from './statements.js';
 
 /** The maximum number of gaps that the text lists. JSON has all of them. */
 const MAX_LISTED = 20;
 
-/** The answer for a sketch whose gaps were filled and checked. It never claims the bound. */
-export function sketchAnswer(
+/** Describes a sketch whose gaps were filled and checked. It never claims the bound. */
+export function describeSketch(
   file: string,
   sketch: Sketch,
   verdict: FinalVerdict,
@@ -38,7 +38,7 @@ export function sketchAnswer(
     readonly why?: true | undefined;
     readonly hints?: Hints;
   } = {},
-): CheckAnswer {
+): ProofDescription {
   const { model, links, start, end, gaps } = sketch;
   const [result, ...meaning] = [
     ...sketchConclusion(sketch, verdict),
@@ -47,13 +47,11 @@ export function sketchAnswer(
   ];
   const conclusion = [result, ...meaning].join(' ');
   return {
-    outcome: 'holds',
     text: (screen) =>
       verdictHead(file, screen) +
       `${[result.slice(0, -1), ...meaning].join('\n')}\n` +
       (hints === 'all' ? gapsText(sketch, screen.style) : ''),
     data: {
-      verdict: 'sketch',
       file,
       claim: 'similar',
       model,

@@ -5,7 +5,7 @@ import type { StatementValues } from '../../proof/statements/values.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { groupedCount } from '../../support/text/count.js';
-import type { CheckAnswer } from '../answer.js';
+import type { ProofDescription } from './description.js';
 
 /* What a verdict adds for a file with statements. Each function has nothing to add for another. */
 
@@ -48,17 +48,17 @@ export function statementsData(statements: StatementsSummary | undefined): objec
   return statements ? { statements: statements.values() } : {};
 }
 
-/** Adds the reading to the answer for a rejected file, in which it may be the cause. */
+/** Adds the reading to the description of a rejected file, in which it may be the cause. */
 export function withReading(
-  answer: CheckAnswer,
+  description: ProofDescription,
   statements: StatementsSummary | undefined,
   why: boolean | undefined,
-): CheckAnswer {
-  if (!statements?.values().length) return answer;
+): ProofDescription {
+  if (!statements?.values().length) return description;
   const reading = why ? `\n${readingLines(statements).join('\n')}\n` : '';
   return {
-    ...answer,
-    text: (screen) => `${answer.text!(screen)}${reading}`,
-    data: { ...answer.data, ...statementsData(statements) },
+    ...description,
+    text: (screen) => `${description.text(screen)}${reading}`,
+    data: { ...description.data, ...statementsData(statements) },
   };
 }

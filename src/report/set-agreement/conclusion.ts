@@ -1,11 +1,11 @@
 import type { SimplicesAccepted } from '../../kernel/set-agreement/verdict.js';
 import { count } from '../../support/text/count.js';
-import type { CheckAnswer } from '../answer.js';
-import { acceptedAnswer } from '../chain/check-answer.js';
+import { describeValid } from '../chain/check-answer.js';
 import { modelPhrase } from '../chain/conclusion.js';
+import type { ProofDescription } from '../chain/description.js';
 
 /** What accepted simplices prove. */
-export function simplicesAnswer(file: string, verdict: SimplicesAccepted): CheckAnswer {
+export function describeSimplices(file: string, verdict: SimplicesAccepted): ProofDescription {
   const { claim, model, simplices, views } = verdict;
   const k = model.agreement;
   const task = k === 1 ? 'consensus' : `${k}-set agreement`;
@@ -14,5 +14,5 @@ export function simplicesAnswer(file: string, verdict: SimplicesAccepted): Check
     `No algorithm solves ${task} ${modelPhrase(model)}.`,
   ];
   const conclusion = sentences.join(' ');
-  return acceptedAnswer(file, sentences, { claim, model, simplices, views, conclusion });
+  return describeValid(file, sentences, { claim, model, simplices, views, conclusion });
 }

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { Checker } from '../../../src/kernel/chain/checker.js';
+import { judge } from '../../../src/proof/verdict/judge.js';
 import {
-  faultAnswer,
-  firstFaultAnswer,
-  provenAnswer,
+  describeFault,
+  describeFirstFault,
+  describeProven,
 } from '../../../src/report/chain/check-answer.js';
+import { withVerdict } from '../../../src/report/chain/judged-answer.js';
 import { PLAIN } from '../../../src/report/style.js';
 import { x } from '../../notation.js';
 
@@ -17,13 +19,12 @@ test('an accepted chain has the same conclusion in the text, the JSON and the fi
   checker.push(x('000 p0@1-p2'), 1);
   const verdict = checker.verdict();
   if (verdict.kind !== 'accepted') throw new Error('this chain holds');
-  const report = provenAnswer('a.chain', verdict);
-  const conclusion = String(report.text?.({ style: PLAIN, verdict: 'accepted' }))
+  const report = describeProven('a.chain', verdict);
+  const conclusion = String(report.text({ style: PLAIN, verdict: 'accepted' }))
     .replace('accepted: ', '')
     .trimEnd()
     .replace('\n', '. ');
-  expect(report.outcome).toBe('holds');
-  expect(report.data).toMatchObject({ verdict: 'accepted', links: 1 });
+  expect(report.data).toMatchObject({ links: 1 });
   expect(report.data).toMatchObject({ conclusion: expect.stringContaining(conclusion) });
   expect(report.findings).toEqual([{ source: 'a.chain', conclusion }]);
 });
@@ -43,12 +44,12 @@ test.each([
   ],
 ] as const)('the result %j is reported with the outcome %s', (result, outcome, words) => {
   const found = { ...result, file: 'a.chain', diagnostic };
-  const report =
-    found.kind === 'rejected' ? firstFaultAnswer(found, undefined) : faultAnswer(found);
+  const description =
+    found.kind === 'rejected' ? describeFirstFault(found, undefined) : describeFault(found);
+  const evidence = { kind: result.kind };
+  const report = withVerdict(description, { evidence, goal: {}, verdict: judge(evidence, {}) });
   expect(report.outcome).toBe(outcome);
-  expect(report.text?.({ style: PLAIN, verdict: result.kind })).toBe(
-    `a.chain: link.no-witness: p2 differs\n${words}\n`,
-  );
+  expect(report.text?.({ style: PLAIN })).toBe(`a.chain: link.no-witness: p2 differs\n${words}\n`);
   expect(report.data).toMatchObject({ verdict: result.kind, diagnostics: [diagnostic] });
   expect(report.findings).toEqual([{ source: 'a.chain', diagnostic }]);
 });
