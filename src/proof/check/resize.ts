@@ -15,7 +15,7 @@ export async function decideReplacingN(
   preview: ChainPreview,
   requested: ChainCheckOptions,
 ): Promise<ChainCheckOptions> {
-  return (await fitsRequiredSize(preview, requested)) ? requested : withoutReplacingN(requested);
+  return (await shouldReplaceN(preview, requested)) ? requested : withoutReplacingN(requested);
 }
 
 /**
@@ -23,7 +23,7 @@ export async function decideReplacingN(
  * executions fit any n, as in `α^0 ≈ α^n`, but not if they fix the size, as `000 ≈ 111` does. Such
  * a text keeps its own n, so that it is rejected for its model and not for its first execution.
  */
-async function fitsRequiredSize(
+async function shouldReplaceN(
   { statedModel, wholeText, input }: ChainPreview,
   { requirements = {}, perform }: ChainCheckOptions,
 ): Promise<boolean> {
