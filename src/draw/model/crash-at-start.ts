@@ -18,7 +18,7 @@ interface Crashes {
   }[];
 }
 
-/** Whether a crash stands at the start of this spot's round, on this spot's line. */
+/** Whether a crash is drawn at the start of this spot's round, on this spot's line. */
 export function hasCrashAtStart({ rows }: Crashes, { row, column }: Omit<Spot, 'side'>): boolean {
   const { crash, crashesAtStart = false } = rows[row] ?? {};
   return crashesAtStart && typeof crash === 'object' && crash.column === column;

@@ -41,7 +41,7 @@ test.each([
   ['-n 4 -f 2 0000', 'takes no other input'],
   ['-n 4 -f 2 --strip 0..3', '--strip'],
   ['-n 4 -f 2 --blank-executions G', 'the figure has no execution G'],
-])('--detour %s is refused', async (options, reason) => {
+])('--detour %s is rejected', async (options, reason) => {
   const { exit, stdout, stderr } = await sameview(`draw --detour ${options}`);
   expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
   expect(stderr).toContain(reason);

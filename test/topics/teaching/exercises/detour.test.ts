@@ -95,7 +95,7 @@ test.each([
 });
 
 test.each(['n=3', 'f=1', 'rounds=1', 'n=4:f=3', 'f=2:rounds=3'])(
-  'the size %s is refused, because it has no detour',
+  'the size %s is rejected, because it has no detour',
   async (size) => {
     const { exit, stderr } = await graded(
       {},
