@@ -6,7 +6,7 @@ import { viewOf } from '../model/view.js';
 import type { Answer } from '../report/answer.js';
 import { type ProcessView, processView, renderProcessView } from '../report/chain/process-view.js';
 import { grouped, groupedCount } from '../support/text/count.js';
-import { jsonChunks } from '../support/text/json.js';
+import { jsonChunks } from '../support/text/json-chunks.js';
 import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
@@ -113,7 +113,7 @@ async function view(
     documents: {
       json: () => ({
         task,
-        chunks: jsonChunks({ model: writtenModel(model) }, 'processes', views()),
+        chunks: jsonChunks({ model: writtenModel(model), processes: views() }),
       }),
     },
   };

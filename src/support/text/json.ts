@@ -2,7 +2,7 @@
  * Data as an indented JSON document. A bigint becomes a string, so that no reader rounds it.
  * Characters that are invisible, or that change the order of the text around them, are escaped.
  */
-export function jsonDocument(data: object): string {
+export function jsonDocument(data: unknown): string {
   const text = JSON.stringify(data, (_, it) => (typeof it === 'bigint' ? String(it) : it), 2);
   return `${visibleJson(text)}\n`;
 }
@@ -32,20 +32,6 @@ function escaped(character: string): string {
     { length: character.length },
     (_, i) => `\\u${character.charCodeAt(i).toString(16).padStart(4, '0')}`,
   ).join('');
-}
-
-/**
- * Like `jsonDocument`, but streams a list that may not fit in memory. `items` become the last
- * member, named `key`.
- */
-export function* jsonChunks(data: object, key: string, items: Iterable<object>): Generator<string> {
-  yield `${jsonDocument(data).slice(0, -'\n}\n'.length)},\n  "${key}": [`;
-  let before = '\n';
-  for (const item of items) {
-    yield before + jsonDocument(item).trimEnd().replace(/^/gm, '    ');
-    before = ',\n';
-  }
-  yield '\n  ]\n}\n';
 }
 
 /** Represents an integer losslessly: as a number if it is a safe integer, otherwise as a string. */
