@@ -18,6 +18,7 @@ const WITHOUT_EXAMPLE: readonly string[] = [
   'proof.too-large',
   'chain.too-large',
   'view.too-large',
+  'run.too-large',
   'spans.too-large',
   'story.too-large',
   'replication.not-live',

@@ -210,7 +210,27 @@ const LIMITS: readonly Limit[] = [
     past: { line: 'explore -', stdin: dominoes(1000) },
   },
   {
-    what: 'Span export size',
+    what: 'Events in a run',
+    maximum: '4,000,000',
+    past: { line: 'recover -', stdin: `p0:${' .'.repeat(2e6)}\np1:${' .'.repeat(2e6 + 1)}\n` },
+  },
+  {
+    what: 'Lines in a vector-clock log',
+    maximum: '5,000,000',
+    past: { line: 'recover - --log', stdin: `a {"a":1} start\n${'-\n'.repeat(5_000_000)}` },
+  },
+  {
+    what: 'Events in a vector-clock log',
+    maximum: '1,000,000',
+    past: { line: 'recover - --log', stdin: 'a {"a":1} start\n'.repeat(1_000_001) },
+  },
+  {
+    what: 'Entries in all its clocks',
+    maximum: '5,000,000',
+    past: { line: 'recover - --log', stdin: `P0 [1${',0'.repeat(999)}] start\n`.repeat(5001) },
+  },
+  {
+    what: 'One document in a span export',
     maximum: '128 MB',
     past: { line: 'recover -', stdin: `{"resourceSpans":[${' '.repeat(128_000_000)}` },
   },

@@ -13,6 +13,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
   folder: () => import('./folder.js'),
   formats: () => import('./formats.js'),
   grade: () => import('./grade.js'),
+  'largest-runs': () => import('./largest-runs.js'),
   layouts: () => import('./layouts.js'),
   limits: () => import('./limits.js'),
   pairs: () => import('./pairs.js'),

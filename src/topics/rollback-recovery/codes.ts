@@ -5,6 +5,7 @@ export const RECOVERY_CODES = {
   // A run lists each process's sends, receives and checkpoints, for computing recovery lines.
   'run.empty': 'the run has no processes',
   'run.processes': 'the run has more than 10000 processes',
+  'run.too-large': 'the run or the log is too large to analyse',
   'run.process-range': 'a process number is out of range',
   'run.process-twice': 'a process has two lines',
   'run.name-twice': 'two processes have the same name',

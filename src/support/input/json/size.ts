@@ -9,8 +9,8 @@ export const MAX_DEPTH = 64;
  */
 export const MAX_VALUES = 2_000_000;
 
-/** The limit for runs and span exports. It is more than a valid file of the maximum size has. */
-export const MAX_VALUES_IN_RUN = 50_000_000;
+/** The limit for runs and span exports, which keeps a parsed value within a 2 GB heap. */
+export const MAX_VALUES_IN_RUN = 30_000_000;
 
 export interface JsonSize {
   /** The number of commas and opening brackets, since each value in another follows one. */

@@ -6,9 +6,9 @@ import { MAX_VALUES_IN_RUN } from '../../../support/input/json/size.js';
 import { count } from '../../../support/text/count.js';
 import { recoveryCode } from '../codes.js';
 import type { RunFault } from '../run-fault.js';
+import { MAX_EVENTS, MAX_PROCESSES, runTooLarge, tooManyProcesses } from './limits.js';
 import { complete, type RunResult, rejectRun } from './result.js';
 import { runSchema } from './schema.js';
-import { MAX_PROCESSES } from './text.js';
 
 interface RunData {
   readonly names?: readonly string[];
@@ -23,12 +23,9 @@ export function readJson(bytes: Uint8Array): RunResult {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
   const { names, messages, events } = json.value as RunData;
-  if (events.length > MAX_PROCESSES)
-    return invalid(
-      recoveryCode('run.processes'),
-      json.at(['events', MAX_PROCESSES]),
-      `a run has at most ${MAX_PROCESSES} processes`,
-    );
+  if (events.length > MAX_PROCESSES) return tooManyProcesses(json.at(['events', MAX_PROCESSES]));
+  const eventCount = events.reduce((sum, log) => sum + log.length, 0);
+  if (eventCount > MAX_EVENTS) return runTooLarge(json.at(['events']), MAX_EVENTS, 'events');
   if (names !== undefined && names.length !== events.length)
     return invalid(
       recoveryCode('run.names'),

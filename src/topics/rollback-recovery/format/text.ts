@@ -6,12 +6,10 @@ import { quote } from '../../../support/text/json.js';
 import { mayHaveLookalikes } from '../../../support/text/lookalike.js';
 import { recoveryCode } from '../codes.js';
 import type { RunFault } from '../run-fault.js';
+import { MAX_EVENTS, MAX_PROCESSES, runTooLarge } from './limits.js';
 import { type LinePrefix, prefixOf } from './process-name.js';
 import { complete, type RunResult, rejectRun } from './result.js';
 import { type EventToken, tokens } from './token.js';
-
-/** Maximum number of processes in a run. A larger number is assumed to be a typo. */
-export const MAX_PROCESSES = 10_000;
 
 interface Line {
   readonly text: string;
@@ -46,6 +44,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
   /** The start of the first line, which decides whether lines have numbers. */
   #firstPrefix: LinePrefix | undefined;
   readonly #events: Event[][] = [];
+  #eventCount = 0;
   readonly #messages: DraftMessage[] = [];
   readonly #messageIndexes = new Map<string, number>();
 
@@ -139,6 +138,8 @@ export class RunGrammar implements TextGrammar<RunResult> {
       if (token === undefined) return notAnEvent(text.slice(column - 1), { line, column });
       if ('round' in token && token.round === 0)
         return invalid('format.syntax', { line, column }, 'rounds are numbered from 1');
+      if (++this.#eventCount > MAX_EVENTS)
+        return runTooLarge({ line, column }, MAX_EVENTS, 'events');
       log.push(
         'name' in token ? { kind: token.kind, message: this.#message(token, process) } : token,
       );

@@ -77,12 +77,15 @@ export function withoutPrefixes(logText: string, isSorted: boolean): LogText {
   }
   // An empty line stops an event from extending into the next container's output.
   const lines = [...sources.values()].flatMap((own) => [...own, { ...own.at(-1)!, text: '' }]);
+  // Only these two arrays outlive the call, because the lines take more memory than the text.
+  const numbers = Int32Array.from(lines, ({ line }) => line);
+  const offsets = Int32Array.from(lines, ({ offset }) => offset);
   return {
     text: lines.map(({ text }) => text).join('\n'),
-    inFile: ({ line, column }) => {
-      const found = lines[line - 1]!;
-      return { line: found.line, column: column + found.offset };
-    },
+    inFile: ({ line, column }) => ({
+      line: numbers[line - 1]!,
+      column: column + offsets[line - 1]!,
+    }),
   };
 }
 

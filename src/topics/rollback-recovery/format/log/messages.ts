@@ -2,9 +2,11 @@ import type { Event, Message } from '../../../../model/events/run.js';
 import { addToGroup } from '../../../../support/collections/groups.js';
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
 import { recoveryCode } from '../../codes.js';
+import { MAX_EVENTS, runTooLarge } from '../limits.js';
 import { directSources, newSources, type Source } from './clock.js';
 import { type Entry, entryOf, eventNumberOf, type Hosts, indexFrom } from './entries.js';
 import { positionIn } from './layout.js';
+import type { LogSize } from './log-size.js';
 
 /*
  * Turns the entries of a vector-clock log into messages and events. A host is a process, and an
@@ -52,6 +54,8 @@ export function messagesOf(
       else fromOutside.push(message);
       addToGroup(received, entry, message);
     }
+    if (2 * messages.length > MAX_EVENTS)
+      return runTooLarge(positionIn(logText, entry.start), MAX_EVENTS, 'events');
   }
   return { kind: 'messages', messages, sent, received, fromOutside };
 }
@@ -68,13 +72,16 @@ function* newKnowledge(hosts: Hosts) {
  * its position among its host's events, so that a rollback undoes it with them. Hosts without any
  * events stay unknown. For an incomplete log, call this before `messagesOf`.
  */
-export function withMissingEvents(hosts: Hosts): Hosts {
+export function withMissingEvents(hosts: Hosts, size: LogSize): Hosts | Invalid {
   const missing = new Map<string, Map<number, Entry>>();
   for (const { entry, learnt } of newKnowledge(hosts))
     for (const source of learnt) {
       if (entryOf(hosts, source) !== undefined) continue;
       const found = missing.get(source.host) ?? new Map<number, Entry>();
-      missing.set(source.host, found.set(source.count, missingEvent(hosts, source, entry.start)));
+      const event = missingEvent(hosts, source, entry.start);
+      const excess = found.has(source.count) ? undefined : size.add(event.clock, entry.start);
+      if (excess) return excess;
+      missing.set(source.host, found.set(source.count, event));
     }
   return new Map(
     [...hosts].map(([host, entries]) => [

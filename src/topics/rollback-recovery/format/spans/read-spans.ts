@@ -12,11 +12,12 @@ import { MAX_VALUES_IN_RUN } from '../../../../support/input/json/size.js';
 import { LINE_FEED, MAX_LINE_BYTES } from '../../../../support/input/lines.js';
 import type { Reader } from '../../../../support/input/reader.js';
 import { catchTimeout } from '../../../../support/input/time-limit.js';
-import { count, groupedCount, plural } from '../../../../support/text/count.js';
+import { count, grouped, plural } from '../../../../support/text/count.js';
 import { visible } from '../../../../support/text/escape.js';
 import { quote } from '../../../../support/text/json.js';
 import { recoveryCode } from '../../codes.js';
 import type { RunFault } from '../../run-fault.js';
+import { MAX_EVENTS, MAX_PROCESSES, tooManyProcesses } from '../limits.js';
 import { CHECKPOINT, checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { printedAsJson } from './console.js';
@@ -26,8 +27,9 @@ import { type RunOfSpans, runOfSpans } from './run-of-spans.js';
 import { type StoredSpan, StoredSpans } from './stored-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
-/** Larger exports would exceed Node's default memory limit. */
-const [MAX_SPANS, MAX_MEGABYTES] = [2_000_000, 128];
+/** Like the limits of `../limits.ts`, these keep an export within Node's default heap. */
+const MAX_SPANS = 2_000_000;
+const MAX_MEGABYTES = 128;
 
 /**
  * Reads a run from exported spans in one or more documents, which may be mixed with other program
@@ -53,7 +55,7 @@ export class SpansReader implements Reader<RunResult> {
 
   constructor(
     checkpoint = CHECKPOINT,
-    readonly maxSpans = MAX_SPANS,
+    readonly maximum = { spans: MAX_SPANS, events: MAX_EVENTS },
   ) {
     this.#spans = new StoredSpans(checkpoint);
   }
@@ -83,7 +85,11 @@ export class SpansReader implements Reader<RunResult> {
     return catchTimeout(startOf, () => {
       const set = this.#spans.close();
       this.#untimedSpans += set.untimed;
-      return set.spans.length === 0 ? this.#noSpans() : this.#resultOf(runOfSpans(set));
+      const last = set.spans.at(-1);
+      if (last === undefined) return this.#noSpans();
+
+      const found = this.#excess(last.line) ?? runOfSpans(set, this.maximum.events);
+      return 'kind' in found ? found : this.#resultOf(found);
     });
   }
 
@@ -102,7 +108,6 @@ export class SpansReader implements Reader<RunResult> {
         this.#unsupported ??= textExport(readableText(part.text), startOf(part.line));
       const fault = part.kind === 'text' ? this.#skip(part) : this.#readDocument(part);
       if (fault) return fault;
-      if (this.#spans.size > this.maxSpans) return this.#tooManySpans(part.line);
     }
     return undefined;
   }
@@ -130,9 +135,8 @@ export class SpansReader implements Reader<RunResult> {
       }
       const fault = exporter.validate({ kind: 'value', value, at });
       if (fault) return toInvalid(fault);
-      for (const span of exporter.spans(value as never, source))
-        if (span) this.#spans.add(span, placeBelow(path, span), line);
-        else this.#untimedSpans++;
+      const excess = this.#store(exporter.spans(value as never, source), path, line);
+      if (excess) return excess;
       // A line number no longer identifies the first document if another starts on that line.
       if (column > 1 && (this.#firstDocument?.line ?? line) === line)
         this.#firstDocument = { text: undefined, line };
@@ -140,6 +144,18 @@ export class SpansReader implements Reader<RunResult> {
         text: text.length > MAX_LINE_BYTES ? undefined : text.slice(),
         line,
       };
+    }
+    return undefined;
+  }
+
+  /** Stores the spans of the value at `path`, and stops as soon as the export is too large. */
+  #store(spans: Iterable<TracedSpan | undefined>, path: Path, line: number): Invalid | undefined {
+    for (const span of spans) {
+      if (span) this.#spans.add(span, placeBelow(path, span), line);
+      else this.#untimedSpans++;
+
+      const excess = this.#excess(line);
+      if (excess) return excess;
     }
     return undefined;
   }
@@ -169,11 +185,14 @@ export class SpansReader implements Reader<RunResult> {
     );
   }
 
-  #tooManySpans(line: number): Invalid {
+  /** Returns an error at `line` if the stored spans or their processes are too many. */
+  #excess(line: number): Invalid | undefined {
+    if (this.#spans.processCount > MAX_PROCESSES) return tooManyProcesses(startOf(line));
+    if (this.#spans.size <= this.maximum.spans) return undefined;
     return invalid(
       recoveryCode('spans.too-large'),
-      { line, column: 1 },
-      `the export has more than ${groupedCount(this.maxSpans, 'span')}`,
+      startOf(line),
+      `the export has more than ${grouped(this.maximum.spans)} spans, links and checkpoints`,
       'export a shorter time range',
     );
   }

@@ -23,14 +23,24 @@ export class StoredSpans {
   readonly #records: SpanRecord[] = [];
   #ids = new Interner<string>((id) => id);
   readonly #processes = new Interner<TracedProcess>(processKey);
+  #extraItems = 0;
   #lastListPointer = '';
   /** Records whose names have not yet been tested against the checkpoint pattern. */
   readonly #unfiltered: SpanRecord[] = [];
 
   constructor(readonly checkpoint: RegExp) {}
 
+  /**
+   * The number of records, plus their checkpoints and the causes after the first, each of which
+   * takes about as much memory. Checkpoints are counted in batches, and the last ones by `close`.
+   */
   get size(): number {
-    return this.#records.length;
+    return this.#records.length + this.#extraItems;
+  }
+
+  /** The number of distinct processes that the records name. */
+  get processCount(): number {
+    return this.#processes.size;
   }
 
   add(span: TracedSpan, place: PlaceInList, line: number): void {
@@ -56,6 +66,7 @@ export class StoredSpans {
       index: place.index,
     };
     this.#records.push(record);
+    this.#extraItems += Math.max(0, span.causes.length - 1);
     if (this.#unfiltered.push(record) >= BATCH_SIZE) this.#filterNames();
   }
 
@@ -65,6 +76,7 @@ export class StoredSpans {
     const filter = (span: SpanRecord) => {
       const checkpoints = span.checkpoints.filter(({ name }) => isCheckpoint(name));
       span.checkpoints = checkpoints.length === 0 ? NONE : checkpoints;
+      this.#extraItems += checkpoints.length;
       if (!isCheckpoint(span.checkpoint)) span.checkpoint = undefined;
     };
     const spans = this.#unfiltered.splice(0);

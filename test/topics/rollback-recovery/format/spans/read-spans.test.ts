@@ -363,7 +363,7 @@ testRejections('in an export', WRONG, async (text) => {
 });
 
 test('exceeding the span limit is reported at the first span over the limit', () => {
-  const reader = new SpansReader(undefined, 2);
+  const reader = new SpansReader(undefined, { spans: 2, events: 10 });
   const line = Buffer.from(`${otlp(otlpSpan('1', {}))}\n`);
   expect([reader.write(line), reader.write(line)]).toEqual([undefined, undefined]);
   expect(reader.write(line)).toMatchObject({
