@@ -43,6 +43,22 @@ test('crediting a submission drops no points, unless it takes them from a studen
   expect(corrected.stdout).toContain('Points have dropped since the last run for Bob (4 to 0).');
 });
 
+test('an edited row whose submission is now credited has a hint that leads to a regrade', async () => {
+  const unmatched = await graded(CLASS, `${LINE} -o g.csv`);
+  const table = unmatched.text('g.csv');
+  const regraded = (edited: string) =>
+    graded(
+      { ...CLASS, ...unmatched.written, 'g.csv': edited, a: authors('owl,Bob') },
+      `${LINE} -o g.csv --authors a`,
+    );
+
+  const rejected = await regraded(table.replace(',owl,4,', ',owl,3,'));
+  expect(rejected.stderr).toContain("move its edits to the student's row and then delete it");
+
+  const moved = await regraded(table.replace(',Bob,,', ',Bob,3,').replace(/^,owl,.*\r\n/m, ''));
+  expect(moved.totals).toEqual([0, 3, 0]);
+});
+
 test('an open quotation mark does not swallow a decision', async () => {
   const files = { ...CLASS, a: authors('"fox,1', 'owl",2') };
   const { stderr } = await graded(files, `${LINE} --authors a`);

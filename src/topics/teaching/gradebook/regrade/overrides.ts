@@ -109,7 +109,8 @@ function unmatchedRowFault(matched: MatchedRow, { students }: Gradebook): Invali
 
   const hasRoster = students.some(({ matches }) => matches !== undefined);
   const remedy = hasRoster
-    ? "make the row's name and identifier agree with the roster"
+    ? "move its edits to the student's row and then delete it, or if there is no such row, make " +
+      'its name and identifier agree with the roster'
     : 'correct the name, or add --roster if the table was written with --roster';
   const hint = `delete the row if it is a sum or its student has left; otherwise ${remedy}`;
   return rowFault(row.source, message, hint);
