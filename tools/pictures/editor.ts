@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { escapeXml } from '../../src/support/text/escape.js';
 
 /*
- * Takes the picture of the language server in Neovim, which runs in tmux:
+ * Takes the picture of the language server in Neovim 0.11 or later, which runs in tmux:
  * npx jiti tools/pictures/editor.ts.
  */
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const [COLUMNS, ROWS, WIDTH, HEIGHT] = [100, 20, 8, 18];
+const [COLUMNS, ROWS, WIDTH, HEIGHT] = [120, 21, 8, 18];
 const [LIGHT, DARK] = ['#d8dee9', '#20242c'];
 
 const CHAIN = `sameview/chain 1
@@ -34,13 +34,13 @@ for group, colours in pairs({
   DiagnosticError = { fg = '#ff7a85' }, DiagnosticUnderlineError = { underline = true },
   Comment = { fg = '#7b8496' }, Operator = { fg = '#e5c07b' }, Number = { fg = '#98c379' },
 }) do vim.api.nvim_set_hl(0, group, colours) end
-local hover = vim.lsp.handlers.hover
-vim.lsp.handlers['textDocument/hover'] = vim.lsp.with(hover, { border = 'rounded' })
+vim.o.winborder = 'rounded'
+vim.diagnostic.config({ virtual_text = true })
 vim.cmd [[edit homework.chain]]
 vim.fn.matchadd('Operator', [[\\~\\(p\\d\\)\\?]])
 vim.fn.matchadd('Number', [[\\<\\d\\d\\+\\>]])
 vim.fn.matchadd('Comment', '#.*')
-vim.lsp.buf_attach_client(0, vim.lsp.start_client({ cmd = { 'sameview', 'lsp' } }))
+vim.lsp.start({ cmd = { 'sameview', 'lsp' } })
 `;
 
 const folder = mkdtempSync(join(tmpdir(), 'sameview-picture-'));
@@ -56,16 +56,20 @@ try {
 
 /** What the terminal shows when the user asks about the witness of the wrong link. */
 async function screen(): Promise<readonly string[]> {
-  const neovim = 'TERM=xterm-256color nvim -u NONE -c "luafile settings.lua"';
+  const neovim = 'TERM=xterm-256color nvim --clean -c "luafile settings.lua"';
   tmux('new-session', '-d', '-x', `${COLUMNS}`, '-y', `${ROWS}`, neovim);
-  await shown('sees a');
+  await shown('can distinguish');
   tmux('send-keys', '6G0l', ':silent lua vim.lsp.buf.hover()', 'Enter');
-  await shown('similar:');
+  await shown('╰');
   return tmux('capture-pane', '-e', '-p').trimEnd().split('\n').slice(0, -1);
 }
 
 async function shown(words: string): Promise<void> {
-  while (!tmux('capture-pane', '-p').includes(words)) await setTimeout(200);
+  const deadline = Date.now() + 30_000;
+  while (!tmux('capture-pane', '-p').includes(words)) {
+    if (Date.now() > deadline) throw new Error(`Neovim never showed "${words}"`);
+    await setTimeout(200);
+  }
 }
 
 function tmux(...words: readonly string[]): string {
@@ -78,7 +82,7 @@ function svgOf(lines: readonly string[]): string {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" ` +
       `font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="13" fill="${LIGHT}">`,
-    '<title>Neovim marks a wrong link, and shows who can tell its executions apart</title>',
+    '<title>Neovim marks an invalid link, and shows which processes can distinguish its executions</title>',
     `<rect width="${width}" height="${height}" rx="8" fill="${DARK}"/>`,
     ...texts(lines),
     '</svg>\n',

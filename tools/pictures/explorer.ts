@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { ROOT, withChromium } from './chromium.js';
 
-/* `npm run pictures` takes the README's screenshot of the explorer. */
+/* `npm run pictures` takes the manual's screenshot of the explorer. */
 
 await withChromium(async (browser, write) => {
   const viewport = { width: 1280, height: 760 };
