@@ -1,4 +1,4 @@
-/* Runs, logs and span exports in the shapes that take the most memory for their size. */
+/* Runs, logs and span exports whose shapes need much memory for their size. */
 
 /** A file for `recover`, which is generated in parts. */
 export interface LargeInput {
