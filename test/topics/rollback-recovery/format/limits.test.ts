@@ -56,14 +56,12 @@ describe('an export', () => {
   });
 });
 
-describe.each([
+slowTest.each([
   ['an export', (index: number) => zipkinSpan(index, `s${index}`), undefined],
   ['a log', (index: number) => `h${index} {"h${index}":1} start`, {}],
-])('%s', (_, line, log) => {
-  slowTest('may have 10,000 processes, and is rejected at the next one', async () => {
-    expect(outcome(await readRun([lines(10_000, line)], log))).toBe('run');
-    expect(outcome(await readRun([lines(10_002, line)], log))).toBe('10001: run.processes');
-  });
+])('%s may have 10,000 processes, and is rejected at the next one', async (_, line, log) => {
+  expect(outcome(await readRun([lines(10_000, line)], log))).toBe('run');
+  expect(outcome(await readRun([lines(10_002, line)], log))).toBe('10001: run.processes');
 });
 
 slowTest('the clocks of missing events count towards the size of an incomplete log', async () => {
