@@ -200,7 +200,11 @@ async function markFormAnswer(
   if (statedFirst !== undefined) return markFrom(statedFirst);
 
   const code = codeIn(text, part, reading);
-  if (code !== undefined) return markFrom(code === part.codes[0] ? 0 : reading.first);
+  if (code !== undefined) {
+    // One form in 10,000 has the same code in both numberings, and then the worksheet's applies.
+    const isOnlyFromZero = code === part.codes[0] && code !== part.codes[1];
+    return markFrom(isOnlyFromZero ? 0 : reading.first);
+  }
 
   const fromOne: OtherConvention = {
     mark: async () => markFrom(1),
