@@ -43,7 +43,7 @@ test('crediting a submission drops no points, unless it takes them from a studen
   expect(corrected.stdout).toContain('Points have dropped since the last run for Bob (4 to 0).');
 });
 
-test('an edited row whose submission is now credited has a hint that leads to a regrade', async () => {
+test('the hint for an edited row of a newly credited submission leads to a regrade', async () => {
   const unmatched = await graded(CLASS, `${LINE} -o g.csv`);
   const table = unmatched.text('g.csv');
   const regraded = (edited: string) =>

@@ -74,7 +74,8 @@ slowTest('the clocks of missing events count towards the size of an incomplete l
 
 slowTest('a run in JSON is rejected if it has too many events', async () => {
   const events = Array(2_000_001).fill('{"kind":"crash"}');
-  const text = `{"format":"sameview/run","version":1,"messages":[],"events":[[${events}],[${events}]]}`;
+  const header = '"format":"sameview/run","version":1,"messages":[]';
+  const text = `{${header},"events":[[${events}],[${events}]]}`;
   expect(outcome(await readRun([Buffer.from(text)]))).toBe('1: run.too-large');
 });
 
