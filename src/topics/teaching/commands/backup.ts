@@ -1,8 +1,11 @@
 import { basename, dirname, join } from 'node:path';
 import { exists, type Files } from '../../../commands/framework/host/files.js';
+import {
+  bytesToReplace,
+  hasTooLongName,
+} from '../../../commands/framework/output/regular-files.js';
 import { readableText } from '../../../support/input/bytes.js';
 import { isRecordable, readRecord, recordPath } from './record-file.js';
-import { bytesToReplace, hasTooLongName } from './regular-files.js';
 
 /** Copies a file to a free name, such as `grades.csv.bak`, and returns that name. */
 export async function backUp(files: Files, path: string): Promise<string | undefined> {

@@ -1,6 +1,10 @@
 import { basename, dirname, join } from 'node:path';
 import type { Files } from '../../../commands/framework/host/files.js';
-import { bytesAt, hasTooLongName, isRegularOrMissing } from './regular-files.js';
+import {
+  bytesAt,
+  hasTooLongName,
+  isRegularOrMissing,
+} from '../../../commands/framework/output/regular-files.js';
 
 /*
  * A table that the instructor may edit has a record: a hidden file next to it, which says what was

@@ -1,15 +1,10 @@
-import { basename, dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { CommandError } from '../../../../commands/framework/command-error.js';
-import {
-  exists,
-  type Files,
-  realPathIn,
-  reasonOf,
-  unwritable,
-} from '../../../../commands/framework/host/files.js';
+import type { Files } from '../../../../commands/framework/host/files.js';
+import { Backups } from '../../../../commands/framework/output/backups.js';
+import { bytesToReplace } from '../../../../commands/framework/output/regular-files.js';
 import { bytesOf } from '../../../../support/input/bytes.js';
 import { backUp, copyWithRecord } from '../backup.js';
-import { bytesToReplace } from '../regular-files.js';
 
 /** A file that `grade` writes. */
 export interface GuardedOutput {
@@ -41,23 +36,21 @@ export type KeptCopy =
   /** The hidden copy failed, and the fallback has copied nothing. */
   | { readonly kind: 'failed' };
 
-export const BACKUP_FOLDER = '.sameview-backups';
-
 /**
  * Writes all the files of one run of `grade`, and makes every copy of the files that they replace
  * (see "Backups" in ../../README.md). It never asks who wrote a file, because even a table that
  * `grade` wrote may be the only place that has an edit.
  */
 export class Guard {
-  /** This run's folder of copies, by the folder that contains `BACKUP_FOLDER`. */
-  readonly #runFolders = new Map<string, Promise<string>>();
-  readonly #feedbackFolders = new Map<string, Promise<void>>();
+  readonly #backups: Backups;
 
   /** @param table the grade table's file, next to which copies of feedback are kept too */
   constructor(
     readonly files: Files,
     readonly table: string | undefined,
-  ) {}
+  ) {
+    this.#backups = new Backups(files);
+  }
 
   /**
    * Makes a visible backup that the plan has asked for, of a table and its record.
@@ -91,7 +84,9 @@ export class Guard {
       if (previous === undefined || previous.length === 0 || isSameBytes(previous, bytes)) {
         return { kind: 'unneeded' };
       }
-      await this.#writeHiddenCopy(output, previous);
+      const { path, like, isHandedOut } = output;
+      const home = isHandedOut ? this.#homeOutside(path) : undefined;
+      await this.#backups.keep(path, previous, { like, home });
       return { kind: 'hidden' };
     } catch (error) {
       if (!(error instanceof CommandError)) {
@@ -106,76 +101,10 @@ export class Guard {
     return path === undefined ? { kind: 'failed' } : { kind: 'backup', path };
   }
 
-  async #writeHiddenCopy(output: GuardedOutput, bytes: Uint8Array): Promise<void> {
-    const { files } = this;
-    const home = this.#homeOf(output);
-
-    let copy = await this.#placeFor(output, home);
-    // One run may write a file twice, if two options name it.
-    if (await exists(files, copy)) {
-      this.#runFolders.delete(home);
-      copy = await this.#placeFor(output, home);
-    }
-    await files.write(copy, (sink) => sink.write(bytes), { like: output.like ?? output.path });
-  }
-
-  /** Returns the folder whose `BACKUP_FOLDER` gets the copy of an output. */
-  #homeOf({ path, isHandedOut }: GuardedOutput): string {
-    if (!isHandedOut) {
-      return dirname(path);
-    }
+  /** Returns the folder that gets the copies of a file that is handed out. */
+  #homeOutside(path: string): string {
     return this.table === undefined ? join(dirname(path), '..') : dirname(this.table);
   }
-
-  /** Returns the path for a copy, after making its folder. */
-  async #placeFor({ path, isHandedOut }: GuardedOutput, home: string): Promise<string> {
-    const { files } = this;
-    const run = await madeOnce(this.#runFolders, home, () => makeRunFolder(files, home));
-    if (!isHandedOut) {
-      return join(run, basename(path));
-    }
-
-    // The files in a private folder need not be private themselves.
-    const folder = join(run, basename(resolve(files.directory, dirname(path))));
-    await madeOnce(this.#feedbackFolders, folder, () =>
-      files.makeFolder(folder, { like: dirname(path) }),
-    );
-    return join(folder, basename(path));
-  }
-}
-
-/** Makes the value for a key only once, so that concurrent writes share their folders. */
-function madeOnce<T>(made: Map<string, T>, key: string, make: () => T): T {
-  const value = made.get(key) ?? make();
-  made.set(key, value);
-  return value;
-}
-
-/** Makes the next numbered folder in the hidden folder, and that one too if it is missing. */
-async function makeRunFolder(files: Files, home: string): Promise<string> {
-  const hidden = join(home, BACKUP_FOLDER);
-  // In a student's project, a link could lead anywhere.
-  if ((await realPathIn(files, hidden)) !== join(await realPathIn(files, home), BACKUP_FOLDER)) {
-    throw unwritable(hidden, 'it is a symbolic link');
-  }
-  // Whoever may replace the files, such as another grader, must be able to add copies too.
-  if (!(await exists(files, hidden))) {
-    await files.makeFolder(hidden, { like: home });
-  }
-
-  const entries = await files.list(hidden).catch((error: unknown) => {
-    throw unwritable(hidden, reasonOf(error));
-  });
-  const names = entries.map(({ name }) => name);
-  if (!names.includes('.gitignore')) {
-    await files.write(join(hidden, '.gitignore'), (sink) => sink.write('*\n'));
-  }
-
-  const numbers = names.filter((name) => /^\d{1,9}$/.test(name)).map(Number);
-  const lastNumber = numbers.reduce((a, b) => Math.max(a, b), 0);
-  const folder = join(hidden, `${lastNumber + 1}`);
-  await files.makeFolder(folder, { like: home });
-  return folder;
 }
 
 function isSameBytes(first: Uint8Array, second: Uint8Array): boolean {

@@ -1,4 +1,5 @@
 import { exists, type Files, realPathIn } from '../../../../commands/framework/host/files.js';
+import { isRegularOrMissing } from '../../../../commands/framework/output/regular-files.js';
 import { count } from '../../../../support/text/count.js';
 import { list } from '../../../../support/text/list.js';
 import {
@@ -9,7 +10,6 @@ import {
 } from '../../class/authors-file.js';
 import { mergeAuthors } from '../../class/merge-authors.js';
 import type { Roster } from '../../class/roster.js';
-import { isRegularOrMissing } from '../regular-files.js';
 import { readTableFile, throwIfInvalid } from '../roster-options.js';
 import type { GradeOptions } from './options.js';
 import type { PlannedTable } from './recorded-table.js';

@@ -3,14 +3,15 @@
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import { unwritable } from '../../../../commands/framework/host/files.js';
+import { BACKUP_FOLDER } from '../../../../commands/framework/input/walk.js';
+import { bytesAt } from '../../../../commands/framework/output/regular-files.js';
 import { jsonDocument } from '../../../../support/text/json.js';
 import { list } from '../../../../support/text/list.js';
 import { type AssignmentFile, isExerciseEntry } from '../../tasks/assignment-data.js';
 import { type Scoring, withScoring } from '../../tasks/scoring.js';
 import { isNamedPart } from '../../tasks/task-list.js';
 import { assignmentOf } from '../assignment-file.js';
-import { bytesAt } from '../regular-files.js';
-import { BACKUP_FOLDER, type Guard } from './guard.js';
+import type { Guard } from './guard.js';
 
 /** An assignment file with the typed scoring, which is saved if the grading succeeds. */
 export interface PlannedScoring {

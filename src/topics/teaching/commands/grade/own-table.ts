@@ -6,6 +6,7 @@
 
 import { type CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import { exists, type Files } from '../../../../commands/framework/host/files.js';
+import { bytesAt } from '../../../../commands/framework/output/regular-files.js';
 import { readableText } from '../../../../support/input/bytes.js';
 import type { Invalid } from '../../../../support/input/diagnostic.js';
 import { isRecord, jsonIn } from '../../../../support/text/json.js';
@@ -17,7 +18,6 @@ import { type GradeRecord, parseRecord, type RecordedRow } from '../../gradebook
 import type { Gradebook } from '../../grading/gradebook.js';
 import type { KeptEdit } from '../../grading/kept-edit.js';
 import { readRecord } from '../record-file.js';
-import { bytesAt } from '../regular-files.js';
 import { throwIfInvalid } from '../roster-options.js';
 import { tableToReplace } from './recorded-table.js';
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { Files } from '../../../../commands/framework/host/files.js';
-import { isRegularOrMissing } from '../regular-files.js';
+import { isRegularOrMissing } from '../../../../commands/framework/output/regular-files.js';
 import { type GradeOptions, type TableFormat, tableFormat } from './options.js';
 
 /** Which grade tables a run reads and writes, and the format of the new one. */

@@ -6,9 +6,9 @@
 import { dirname, extname, join } from 'node:path';
 import { usageError } from '../../../../commands/framework/command-error.js';
 import { type Files, ignoreSystemError } from '../../../../commands/framework/host/files.js';
+import { bytesAt } from '../../../../commands/framework/output/regular-files.js';
 import { fileNames, foldCase, type Student } from '../../class/student.js';
 import { KEY_TITLE } from '../../print/key-title.js';
-import { bytesAt } from '../regular-files.js';
 import { EXTENSIONS } from './document.js';
 import type { PrintRequest } from './request.js';
 

@@ -1,10 +1,10 @@
 import { basename, extname, resolve, sep } from 'node:path';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import type { Files } from '../../../../commands/framework/host/files.js';
+import { isRegularOrMissing } from '../../../../commands/framework/output/regular-files.js';
 import type { AssignmentFile } from '../../tasks/assignment-data.js';
 import type { TaskList } from '../../tasks/task-list.js';
 import { readAssignmentFile } from '../assignment-file.js';
-import { isRegularOrMissing } from '../regular-files.js';
 import type { AssignmentOptions } from '../sheet-options.js';
 import { savedTaskList, typedTaskList } from '../task-sources.js';
 import { type AssignmentDraft, draftAssignment } from './draft.js';

@@ -5,7 +5,7 @@ import {
   isSystemError,
   reasonOf,
   unreadable,
-} from '../../../commands/framework/host/files.js';
+} from '../host/files.js';
 
 /* A path may name a stream, a device or a pipe, which must not be read back or copied. */
 

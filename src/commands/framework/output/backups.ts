@@ -1,0 +1,90 @@
+import { basename, dirname, join, resolve } from 'node:path';
+import { exists, type Files, realPathIn, reasonOf, unwritable } from '../host/files.js';
+import { BACKUP_FOLDER } from '../input/walk.js';
+
+/** Where a copy goes, and who may read it. */
+interface CopyOptions {
+  /** The file whose permissions the copy gets, if those are not the original's. */
+  readonly like?: string | undefined;
+  /** The folder whose `BACKUP_FOLDER` gets the copy, if the file's own folder must not. */
+  readonly home?: string | undefined;
+}
+
+/** Keeps copies of the files that one run of a command replaces, in a numbered hidden folder. */
+export class Backups {
+  /** This run's folder of copies, by the folder that contains `BACKUP_FOLDER`. */
+  readonly #runFolders = new Map<string, Promise<string>>();
+  readonly #subfolders = new Map<string, Promise<void>>();
+
+  constructor(readonly files: Files) {}
+
+  /**
+   * Saves the `previous` contents of the file at `path`, and returns the path of that copy.
+   * @throws CommandError
+   */
+  async keep(
+    path: string,
+    previous: Uint8Array,
+    { like, home }: CopyOptions = {},
+  ): Promise<string> {
+    let copy = await this.#placeFor(path, home);
+    // One run may write a file twice, as when two options name it.
+    if (await exists(this.files, copy)) {
+      this.#runFolders.delete(home ?? dirname(path));
+      copy = await this.#placeFor(path, home);
+    }
+    await this.files.write(copy, (sink) => sink.write(previous), { like: like ?? path });
+    return copy;
+  }
+
+  /** Returns the path for a copy, after making its folder. */
+  async #placeFor(path: string, otherHome: string | undefined): Promise<string> {
+    const { files } = this;
+    const home = otherHome ?? dirname(path);
+    const run = await madeOnce(this.#runFolders, home, () => makeRunFolder(files, home));
+    if (otherHome === undefined) {
+      return join(run, basename(path));
+    }
+
+    // The files in a private folder need not be private themselves.
+    const folder = join(run, basename(resolve(files.directory, dirname(path))));
+    await madeOnce(this.#subfolders, folder, () =>
+      files.makeFolder(folder, { like: dirname(path) }),
+    );
+    return join(folder, basename(path));
+  }
+}
+
+/** Makes the value for a key only once, so that concurrent writes share their folders. */
+function madeOnce<T>(made: Map<string, T>, key: string, make: () => T): T {
+  const value = made.get(key) ?? make();
+  made.set(key, value);
+  return value;
+}
+
+/** Makes the next numbered folder in the hidden folder, and that one too if it is missing. */
+async function makeRunFolder(files: Files, home: string): Promise<string> {
+  const hidden = join(home, BACKUP_FOLDER);
+  // In a student's project, a link could lead anywhere.
+  if ((await realPathIn(files, hidden)) !== join(await realPathIn(files, home), BACKUP_FOLDER)) {
+    throw unwritable(hidden, 'it is a symbolic link');
+  }
+  // Whoever may replace the files, such as another grader, must be able to add copies too.
+  if (!(await exists(files, hidden))) {
+    await files.makeFolder(hidden, { like: home });
+  }
+
+  const entries = await files.list(hidden).catch((error: unknown) => {
+    throw unwritable(hidden, reasonOf(error));
+  });
+  const names = entries.map(({ name }) => name);
+  if (!names.includes('.gitignore')) {
+    await files.write(join(hidden, '.gitignore'), (sink) => sink.write('*\n'));
+  }
+
+  const numbers = names.filter((name) => /^\d{1,9}$/.test(name)).map(Number);
+  const lastNumber = numbers.reduce((a, b) => Math.max(a, b), 0);
+  const folder = join(hidden, `${lastNumber + 1}`);
+  await files.makeFolder(folder, { like: home });
+  return folder;
+}
