@@ -40,3 +40,8 @@ export function commandLineFault(run: string): string | undefined {
     ? 'missing command before or after |'
     : undefined;
 }
+
+/** Spells a path so that a command does not take it for an option. */
+export function asOperand(path: string): string {
+  return path.startsWith('-') ? `./${path}` : path;
+}

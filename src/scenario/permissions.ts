@@ -1,5 +1,4 @@
-import { realpath } from 'node:fs/promises';
-import nodePath, { basename, dirname, join, type PlatformPath, resolve } from 'node:path';
+import { resolve } from 'node:path';
 
 /**
  * What the commands of a scenario may do. They may always read. Only a trusted scenario may run
@@ -32,18 +31,4 @@ export function environmentOf(permissions: ScenarioPermissions): Environment {
 export function permissionsIn(environment: Environment): ScenarioPermissions | undefined {
   const [, trust, folder] = /^([a-z]*):(.*)$/s.exec(environment[PERMISSIONS_VARIABLE] ?? '') ?? [];
   return folder === undefined ? undefined : { folder, isTrusted: trust === 'trusted' };
-}
-
-/** Whether a path is a folder or lies below it. Use this for every such check. */
-export function isWithin(folder: string, path: string, paths: PlatformPath = nodePath): boolean {
-  const relativePath = paths.relative(folder, path);
-  // On Windows, there is no relative path to another drive or to a network share.
-  return !paths.isAbsolute(relativePath) && relativePath.split(paths.sep)[0] !== '..';
-}
-
-/** Resolves the symbolic links in the part of an absolute path that exists. */
-export async function realPathOf(path: string): Promise<string> {
-  return realpath(path).catch(async () =>
-    dirname(path) === path ? path : join(await realPathOf(dirname(path)), basename(path)),
-  );
 }

@@ -65,6 +65,7 @@ test('the scenarios of each release since 1.4.0 pass, or do so after one update'
   expect(stdout.match(/^ok /gm)).toHaveLength(SCENARIOS.length - CHANGED.length);
 
   const folders = changed.map((match) => match[1]!);
-  expect(replay(...folders, '--update').status).toBe(0);
+  // A `check` with a late deadline used to exit with 0, so its update counts as a lost proof.
+  expect(replay(...folders, '--update', '--no-strict').status).toBe(0);
   expect(replay(...folders, '--strict').status).toBe(0);
 });

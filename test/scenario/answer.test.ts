@@ -1,35 +1,34 @@
 import { expect, test } from 'vitest';
 import { PLAIN } from '../../src/report/style.js';
-import { scenariosAnswer } from '../../src/scenario/answer.js';
-import type { ScenarioSearch } from '../../src/scenario/found.js';
-import { scenarioText } from '../../src/scenario/listing.js';
-import type { ReplayedScenario, ReplayOptions } from '../../src/scenario/replay-all.js';
-import { resultOf } from './results.js';
+import type { ReplayOptions } from '../../src/scenario/options.js';
+import type { ReplayPlan } from '../../src/scenario/plan/plan.js';
+import type { ReplayedScenario } from '../../src/scenario/replay/replay.js';
+import { scenariosAnswer } from '../../src/scenario/report/answer.js';
+import { scenarioText } from '../../src/scenario/report/listing.js';
+import { plannedOf, resultOf } from './results.js';
 
-const scenario = { title: 'T', run: 'check a', expect: { exit: 0 } };
-const found = { name: 'a', folder: 'a', manifest: 'a/scenario.json', isTrusted: false, scenario };
+const planned = plannedOf();
 const diagnostic = { code: 'claim.unproven', at: undefined, message: '' } as const;
 
-const outcome = { differences: [], result: resultOf({}), seconds: 0 };
-const passed = { found, outcome, warnings: [] };
+const passed = { planned, differences: [], result: resultOf({}), seconds: 0, warnings: [] };
 const differences = [{ kind: 'other', message: 'changed' }] as const;
-const failed = { ...passed, outcome: { ...outcome, differences } };
+const failed = { ...passed, differences };
 const updated = { ...failed, update: { exit: 1 } };
 const broken = [{ manifest: 'b/scenario.json', diagnostic }];
 const warnings = [{ source: 'a', ...diagnostic }];
 
 function answerFor(
   replayed: readonly ReplayedScenario[],
-  { broken = [], warnings = [], ...options }: Partial<ScenarioSearch & ReplayOptions>,
+  { broken = [], warnings = [], ...options }: Partial<ReplayPlan & ReplayOptions>,
 ) {
-  const search = {
-    found: replayed.map(() => found),
+  const plan = {
+    scenarios: replayed.map(() => planned),
     broken,
     unchecked: [],
     skipped: [],
     warnings,
   };
-  return scenariosAnswer({ search, replayed }, { timeout: 1, ...options });
+  return scenariosAnswer({ plan, replayed, options, argv: [], shell: 'posix' });
 }
 
 test.each([
@@ -83,5 +82,5 @@ test.each([
   ['FAIL  a  T (0.0 s)\n      changed\n', failed],
   ['new   a  T [expects a rejection] (0.0 s)\n      changed\n', updated],
 ])('a scenario’s own lines are %j', (text, replayed) => {
-  expect(scenarioText(replayed, 1, PLAIN)).toBe(text);
+  expect(scenarioText(replayed, 1, { style: PLAIN, shell: 'posix' })).toBe(text);
 });

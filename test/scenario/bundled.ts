@@ -1,15 +1,14 @@
-import { findScenarios } from '../../src/app/cli/commands/scenarios/find.js';
-import { expandPaths } from '../../src/app/cli/commands/scenarios/paths.js';
 import { shellHost } from '../../src/app/cli/node-host.js';
+import { findFiles } from '../../src/app/cli/scenarios/find.js';
 import { contextOf } from '../../src/app/program/context.js';
+import { SCENARIO_GROUPS } from '../../src/scenario/groups.js';
+import { planReplay } from '../../src/scenario/plan/plan.js';
 import { testIo } from '../io.js';
 
 const context = contextOf(await shellHost(testIo()));
-const options = { timeout: 1 };
+const groups = SCENARIO_GROUPS.map(({ name }) => name);
 
-/** The bundled scenarios, as the command reads them. */
-export const { found: BUNDLED_SCENARIOS } = await findScenarios(
-  context,
-  await expandPaths(context, [], options),
-  options,
-);
+/** The plan for all bundled scenarios, as the command makes it. */
+export const BUNDLED_PLAN = planReplay(await findFiles(context, groups, {}), {});
+
+export const BUNDLED_SCENARIOS = BUNDLED_PLAN.scenarios;

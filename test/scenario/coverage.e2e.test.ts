@@ -138,8 +138,10 @@ describe.skipIf(spawnSync('git', ['--version']).status !== 0)('in a Git reposito
 
 test.each([
   ['check p.chain', { exit: 1 }, true],
-  ['draw p.chain', { result: { status: 'rejected' } }, true],
-  ['expand p.chain', { exit: 1 }, true],
+  ['draw p.chain', { result: { status: 'rejected' } }, false],
+  ['verify -n 3 p.chain', {}, true],
+  ['check p.chain p.chain', { exit: 1 }, false],
+  ['expand p.chain', { exit: 1 }, false],
   ['draw p.chain', {}, false],
   ['draw p.chain', { result: { status: 'undecided' } }, false],
   ['similar p.chain 000 000', {}, false],
@@ -151,7 +153,7 @@ test.each([
   ['check p.chain', { result: { verdict: 'invalid' } }, true],
   ['check .', { exit: 1 }, false],
   ['check p.chain | check -n 3 -f 1 --strategy textbook', {}, false],
-])('"%s" with the expectation %j checks the proof: %s', async (run, expected, isChecked) => {
+])('"%s" with the expectation %j names the proof: %s', async (run, expected, isChecked) => {
   const folder = folderWith({ 'p.chain': FALSE, 'scenario.json': scenario(run, expected) });
   const { stdout } = await sameview(['scenarios', folder, '--list', '--json']);
   const listed: readonly { implied?: true }[] = JSON.parse(stdout).scenarios;

@@ -2,21 +2,22 @@ import { execFileSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
   realpathSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { recordedFiles } from '../../src/app/cli/commands/scenarios/recorded-files.js';
+import { whyNotCompared } from '../../src/app/cli/scenarios/scenario-paths.js';
 import { commandsOf } from '../../src/scenario/command-line.js';
 import { pipeline } from '../app/cli/pipeline.js';
 import { sameview } from '../app/cli/sameview.js';
 import { PROGRAM, sharedFolder } from '../folder.js';
 import { posixTest } from '../law.js';
-import { resultOf } from './results.js';
 import { shareScenarioWorker } from './shared-worker.js';
 
 shareScenarioWorker();
@@ -79,18 +80,93 @@ test.each([
   expect(await run('scenarios checks')).toEqual(outcome(1, 'fig.svg differs'));
 });
 
-test('--update neither redraws nor drops a file, but works once it is redrawn', async () => {
+test('without --trust, --update writes no figure, and the hint has the whole command', async () => {
   const { run, read, listed } = await projectWithFigure();
   const stored = [read('fig.svg'), read(MANIFEST)];
   await run('generate -n 4 -f 1 -o p.chain');
-  expect(await run('scenarios checks --update --trust')).toEqual(
-    outcome(1, `to redraw fig.svg, run: sameview ${DRAW}\n`),
-  );
-  expect([read('fig.svg'), read(MANIFEST)]).toEqual(stored);
+  const { exit, text } = await run('scenarios checks --timeout 99 --update');
+  expect([exit, read('fig.svg'), read(MANIFEST)]).toEqual([1, ...stored]);
+  expect(text.split('\n').slice(1, -2)).toEqual([
+    '      fig.svg differs from what the command writes now',
+    '      the result has changed in "model" and "executions"',
+    `      to redraw fig.svg, run: sameview ${DRAW}`,
+    expect.stringMatching(/run: sameview scenarios checks --timeout 99 --update --trust$/),
+  ]);
 
-  await run(DRAW);
-  expect(await run('scenarios checks --update')).toEqual(outcome(0, 'updated'));
-  expect(listed()).toEqual(['fig.svg']);
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(0, 'fig.svg was redrawn'));
+  expect([(await run('scenarios checks')).exit, listed()]).toEqual([0, ['fig.svg']]);
+});
+
+test('one update redraws a proof and what is drawn from it, and keeps copies', async () => {
+  const { cwd, run, read, write } = project();
+  const statements = 'α_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ β_{n-1}^i\nβ_j^i ~ β_{j+1}^i\n';
+  write('short.chain', `n=3 f=1\n${statements}`);
+  const lines = ['expand short.chain -o p.chain', DRAW, 'draw p.chain -o fig.tex', 'check p.chain'];
+  for (const [index, line] of lines.entries()) {
+    await run(line);
+    await run(`new scenario checks/${lines.length - index} -- ${line}`);
+  }
+  const before = ['fig.tex', 'p.chain'].map((file) => `${read(file)}% edited\n`);
+  write('fig.tex', before[0]!);
+  write('p.chain', before[1]!);
+
+  write('short.chain', `n=4 f=1\n${statements}`);
+  expect(await run('scenarios --update --trust')).toEqual(outcome(0, 'updated: 4 of 5'));
+  const copies = join(cwd, '.sameview-backups/1');
+  expect(readdirSync(copies).map((file) => readFileSync(join(copies, file), 'utf8'))).toEqual(
+    before,
+  );
+
+  const { exit, text } = await run('scenarios');
+  expect([exit, text.includes('backups'), read('p.chain').includes('n=4')]).toEqual([
+    0,
+    false,
+    true,
+  ]);
+});
+
+test('a figure stays as it is if its copy cannot be made, or if there is a warning', async () => {
+  const { run, read, write, record } = project();
+  await record('draw p.chain -o fig.tex');
+  write('fig.tex', 'mine');
+  write('other.json', '{ "run": "check -n 3 -f 1", "expect": {} }');
+  expect(await run('scenarios --update --trust')).toEqual(outcome(1, 'Nothing was updated'));
+
+  write('.sameview-backups', 'a file');
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(1, 'note: cannot write'));
+  expect(read('fig.tex')).toBe('mine');
+});
+
+posixTest('an update does not follow a link out of the working folder', async () => {
+  const outside = project();
+  const { cwd, run, record } = project();
+  await record(DRAW);
+  symlinkSync(join(outside.cwd, 'p.chain'), join(cwd, 'fig.svg'));
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(1, 'fig.svg differs'));
+  expect(outside.read('p.chain')).toBe(PROOF);
+});
+
+test('two scenarios that write one figure differently end, and fail', async () => {
+  const { run } = project();
+  await run('new scenario checks/a -- draw -n 3 -f 1 -o fig.svg');
+  await run('new scenario checks/b -- draw -n 4 -f 1 -o fig.svg');
+  await run('draw -n 3 -f 1 -o fig.svg');
+  expect(await run('scenarios checks --update --trust')).toEqual(
+    outcome(1, '1 of 2 scenarios failed'),
+  );
+});
+
+test('a figure that is not listed is compared once it exists, unless Git ignores it', async () => {
+  const { cwd, run, write, record } = project();
+  await record(DRAW);
+  expect((await run('scenarios checks')).exit).toBe(0);
+
+  await run('draw -n 4 -f 1 -o fig.svg');
+  expect(await run('scenarios checks')).toEqual(outcome(1, 'fig.svg differs'));
+
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  write('.gitignore', '*.svg\n');
+  expect((await run('scenarios checks')).exit).toBe(0);
 });
 
 test('each reporter shows how to redraw a deleted figure, without --update', async () => {
@@ -99,7 +175,7 @@ test('each reporter shows how to redraw a deleted figure, without --update', asy
   for (const reporter of ['human', 'json', 'github', 'junit', 'sarif']) {
     const { exit, text } = await run(`scenarios checks --reporter ${reporter}`);
     expect(text).toMatch(/fig.svg is missing.*sameview draw p.chain -o fig.svg/s);
-    expect([exit, text.includes('--update')]).toEqual([1, false]);
+    expect([exit, text.includes('add --update')]).toEqual([1, false]);
   }
   expect(existsSync(join(cwd, 'fig.svg'))).toBe(false);
 });
@@ -128,13 +204,13 @@ test.each([
   const scenario = { run: 'draw -n 3 -f 1 -o fig.svg', expect: { files: [file] } };
   write(MANIFEST, JSON.stringify(scenario));
   write('checks/fig/fig.svg', 'mine');
-  expect(await run('scenarios checks --trust --update')).toEqual(outcome(1, message));
+  expect(await run('scenarios checks --trust')).toEqual(outcome(1, message));
   expect(read('checks/fig/fig.svg')).toBe('mine');
 });
 
 test('recording says why a file is not compared', async () => {
   const { cwd, run, write, record, listed } = project();
-  expect(await record(DRAW)).toEqual(outcome(0, 'because it does not exist yet'));
+  expect(await record(DRAW)).toEqual(outcome(0, 'Once fig.svg exists'));
   expect(listed()).toBeUndefined();
 
   await run(DRAW);
@@ -143,10 +219,9 @@ test('recording says why a file is not compared', async () => {
   expect(await record(DRAW)).toEqual(outcome(0, 'because Git ignores it'));
   expect(listed()).toBeUndefined();
 
-  const png = resultOf({ format: 'png', written: [{ path: 'a.png', listedAs: [] }] });
-  expect(recordedFiles([['draw']], png)).toEqual([
-    { path: 'a.png', whyNotCompared: 'it is a PNG' },
-  ]);
+  expect(whyNotCompared({ path: 'a.png', command: 'draw', format: 'png' }, cwd)).toBe(
+    'it is a PNG',
+  );
 });
 
 test('a stale figure is not recorded', async () => {
@@ -170,7 +245,7 @@ test.each([
   // Neither the earlier recording nor another figure vouches for the proof.
   await run('new scenario checks/other -- draw p.chain');
   write('p.chain', proof);
-  expect(await record(line)).toEqual(outcome(2, 'p.chain is not an accepted proof'));
+  expect(await record(line)).toEqual(outcome(2, '"scenarios" fails for p.chain'));
 
   await run('new scenario checks/proof -- check p.chain');
   expect((await record(line)).exit).toBe(0);
@@ -182,7 +257,7 @@ test('a mistake after the part of a long proof that is drawn prevents the record
   write('p.chain', stdout);
   expect((await record('draw p.chain --link 2')).exit).toBe(0);
   write('p.chain', `${stdout}~p0 000000\n`);
-  expect(await record('draw p.chain --link 2')).toEqual(outcome(2, 'not an accepted proof'));
+  expect(await record('draw p.chain --link 2')).toEqual(outcome(2, 'fails for p.chain'));
 });
 
 test('--update does not accept that a drawn proof has become false', async () => {

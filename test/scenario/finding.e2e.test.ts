@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bundledNamed } from '../../src/app/cli/commands/scenarios/bundled.js';
+import { bundledNamed } from '../../src/app/cli/scenarios/bundled.js';
 import { sameview } from '../app/cli/sameview.js';
 import { emptyFolder, ROOT, writerIn } from '../folder.js';
 import { law } from '../law.js';

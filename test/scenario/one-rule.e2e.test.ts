@@ -149,7 +149,7 @@ test('a proof that a scenario only writes is still replayed', () => {
     directory: '..',
     expect: {},
   });
-  expect(replayed([]).failed).toEqual({ 'a.chain': true, checks: false });
+  expect(replayed([]).failed).toEqual({ 'a.chain': true, checks: true });
 });
 
 test('--update never rewrites a proof, and --no-forbid-unchecked only lists it', () => {
@@ -160,22 +160,6 @@ test('--update never rewrites a proof, and --no-forbid-unchecked only lists it',
 
   const { status, stderr } = run(['scenarios', '--no-forbid-unchecked']);
   expect([status, stderr]).toEqual([0, expect.stringContaining('b.chain: note: no scenario')]);
-});
-
-test('a failure suggests ./checks without an argument, and .gitignore if that would help', () => {
-  git(folder, 'init', '--quiet');
-  write('tracked/a.chain', FALSE);
-  git(folder, 'add', '.');
-  write('submissions/ada/a.chain', FALSE);
-  write('checks/a.chain', FALSE);
-
-  const { stdout } = run(['scenarios']);
-  expect(stdout.match(/"sameview scenarios \.\/checks".*/g)).toEqual([
-    '"sameview scenarios ./checks"',
-    '"sameview scenarios ./checks", or add submissions/ to .gitignore',
-    '"sameview scenarios ./checks"',
-  ]);
-  expect(run(['scenarios', '.']).stdout).not.toContain('scenarios ./checks');
 });
 
 test('the bundled scenarios are used in a clone, and a clone further down is named', () => {

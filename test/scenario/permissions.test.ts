@@ -2,7 +2,8 @@ import { mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
-import { isWithin, permissionsIn, realPathOf } from '../../src/scenario/permissions.js';
+import { isWithin, realPathOf } from '../../src/scenario/location.js';
+import { permissionsIn } from '../../src/scenario/permissions.js';
 import { posixTest } from '../law.js';
 
 test.each([
@@ -35,7 +36,7 @@ posixTest('a new file under a symbolic link is where the link points', async () 
   const folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
   try {
     symlinkSync('..', join(folder, 'link'));
-    const path = await realPathOf(join(folder, 'link/new/a'));
+    const path = realPathOf(join(folder, 'link/new/a'));
     expect(path).toBe(join(realpathSync(tmpdir()), 'new/a'));
   } finally {
     rmSync(folder, { recursive: true });

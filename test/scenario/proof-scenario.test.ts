@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readProofComments } from '../../src/scenario/proof-comments.js';
-import { proofScenario } from '../../src/scenario/proof-scenario.js';
-import { readScenario } from '../../src/scenario/scenario.js';
+import { readProofComments } from '../../src/scenario/format/proof-comments.js';
+import { proofScenario } from '../../src/scenario/format/proof-scenario.js';
+import { readScenario } from '../../src/scenario/format/scenario.js';
 import { sameview } from '../app/cli/sameview.js';
 import { ALL_CODES } from '../known-code.js';
 import { law } from '../law.js';
@@ -18,7 +18,7 @@ async function scenarioOf(text: string | Buffer, cut = 0) {
   const bytes = Buffer.from(text);
   const read = () => [bytes.subarray(0, cut), bytes.subarray(cut)];
   const comments = await readProofComments(read());
-  return comments && proofScenario('a b.chain', comments, read, ALL_CODES);
+  return comments.expectation && proofScenario('a b.chain', comments, read, ALL_CODES);
 }
 
 const VARIANTS = [
@@ -44,7 +44,7 @@ law([fc.subarray(VARIANTS), fc.constantFrom('utf8', 'utf16le'), fc.nat(200)])(
           result: { verdict: 'rejected', errorCode: 'link.no-witness', errorLine: 8 },
           stdout: ['link 1'],
         },
-        expectedOnLine: 2,
+        proof: { expectedOnLine: 2, lacksModel: false, hasClaim: false },
       },
     });
   },
@@ -63,6 +63,31 @@ test.each(['expect: 28 links', 'we expect: accepted', 'except rejected links', '
   '"# %s" does not make a proof a scenario',
   async (comment) => expect(await scenarioOf(`# ${comment}\n${BODY}`)).toBeUndefined(),
 );
+
+test.each([
+  [`# Outputs: 0 at the start\n${BODY}`, false],
+  [`# Expected: rejected links are red\n${BODY}`, false],
+  [`# Expected: 28 links\n${BODY}`, false],
+  [`# Option: silence p1 first\n${BODY}`, false],
+  [`# note: -n 4 is too small\n${BODY}`, false],
+  [`# stdout: 15 links\n${BODY}`, false],
+  [`${BODY}# output: 0`, false],
+  [`# Expected: rejected link.no-witness\n${BODY}`, true],
+  [`# option: -n 3..8 --strict\n${BODY}`, true],
+  [`# args: --to '000 p0@1'\n${BODY}`, true],
+  [`${BODY}# options: -n 4`, true],
+  [`${BODY}~ 111 % expect rejected`, true],
+  [`# expect: accepted\n# Outputs: 0 at the start\n${BODY}`, true],
+  [`# expect: accepted\n${BODY}// stdout: 15 links`, true],
+])('%j has a comment that is a mistake: %s', async (text, isMistake) => {
+  const read = () => [Buffer.from(text)];
+  const comments = await readProofComments(read());
+  const { kind } = await proofScenario('a.chain', comments, read, ALL_CODES);
+  const { lookalikes, unknownVerdict } = comments;
+  expect(kind === 'invalid' || lookalikes.length > 0 || unknownVerdict !== undefined).toBe(
+    isMistake,
+  );
+});
 
 test.each([
   [`${BODY}# expect: accepted`, 5, 'move it to the top'],

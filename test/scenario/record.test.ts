@@ -1,15 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Warning } from '../../src/report/warning.js';
-import { differences } from '../../src/scenario/differences.js';
-import type { PipelineResult } from '../../src/scenario/pipeline.js';
-import { expectationOf, formatScenario, updatedExpectation } from '../../src/scenario/record.js';
-import { readScenario, type Scenario } from '../../src/scenario/scenario.js';
+import { formatScenario, readScenario, type Scenario } from '../../src/scenario/format/scenario.js';
+import { expectationOf, updatedExpectation } from '../../src/scenario/replay/new-expectation.js';
+import type { PipelineResult } from '../../src/scenario/replay/pipeline.js';
 import { ALL_CODES } from '../known-code.js';
 import { PROOF, REJECTED, resultOf } from './results.js';
 
 function updated(earlier: Scenario['expect'], result: PipelineResult) {
-  const outcome = { result, differences: differences(result, earlier), printed: '', seconds: 0 };
-  return updatedExpectation(earlier, outcome, ALL_CODES);
+  return updatedExpectation(earlier, result, ALL_CODES);
 }
 
 test('an update records a changed result or missing facts, and nothing if all is current', () => {
@@ -21,12 +19,10 @@ test('an update records a changed result or missing facts, and nothing if all is
   expect(updated(current, resultOf({ exit: 3 }))).toEqual({ exit: 3 });
 });
 
-test('an update does not record a command that crashed, could not run or did not finish', () => {
+test('an update does not record a command that crashed or could not run', () => {
   const failure = { code: 'file.unreadable', at: undefined, message: '' } as const;
   for (const reports of [[{ exit: 70 }], [{ exit: -1 }], [{ failure }, { exit: 1 }]])
     expect(updated({ exit: 0 }, resultOf(...reports))).toBeUndefined();
-  const stopped = { differences: [], printed: '', seconds: 0 };
-  expect(updatedExpectation({ exit: 0 }, stopped, ALL_CODES)).toBeUndefined();
 });
 
 test('an update drops an outdated error code, but never a text that a person expects', () => {
@@ -67,7 +63,13 @@ test.each<[Warning['code'][], Scenario['expect'] | undefined, boolean]>([
 
 test('a recorded scenario is read back whole', async () => {
   const expected = { exit: 1, result: REJECTED, json: [1], stdout: ['a'], stderr: ['b'] };
-  const scenario = { title: 'T', run: 'check a', directory: '..', expect: expected };
+  const scenario = {
+    title: 'T',
+    run: 'check a',
+    directory: '..',
+    fixtures: ['a'],
+    expect: expected,
+  };
   expect(await readScenario([Buffer.from(formatScenario(scenario))], ALL_CODES)).toMatchObject({
     kind: 'scenario',
     scenario,

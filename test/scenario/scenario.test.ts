@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readScenario } from '../../src/scenario/scenario.js';
+import { readScenario } from '../../src/scenario/format/scenario.js';
 import { ALL_CODES } from '../known-code.js';
 
 const read = (fields: object) =>

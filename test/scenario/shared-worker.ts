@@ -1,5 +1,5 @@
 import { beforeAll, vi } from 'vitest';
-import { ScenarioWorker } from '../../src/scenario/worker.js';
+import { ScenarioWorker } from '../../src/app/cli/scenarios/worker/worker.js';
 
 /**
  * Makes the commands in a file's tests record and replay in one child process, which takes longer

@@ -12,8 +12,8 @@ import { shareScenarioWorker } from './shared-worker.js';
 shareScenarioWorker();
 const folder = sharedFolder();
 const write = writerIn(folder);
-const scenario = (name: string, run: string, expected: object = {}) =>
-  write(`${name}/scenario.json`, JSON.stringify({ run, expect: expected }));
+const scenario = (name: string, run: string, expected: object = {}, fixtures?: string[]) =>
+  write(`${name}/scenario.json`, JSON.stringify({ run, fixtures, expect: expected }));
 const replay = (name: string, ...options: string[]) =>
   sameview(['scenarios', `${folder}/${name}`, ...options]);
 
@@ -116,7 +116,7 @@ test.each(['', '-n 3..4', '../../whole.chain'])(
   'a strict update that would lose a proof of "check FILE %s" changes no file',
   async (rest) => {
     write('update/b/p.chain', PROOFS.readme);
-    const manifest = scenario('update/b', `check p.chain ${rest}`);
+    const manifest = scenario('update/b', `check p.chain ${rest}`, {}, ['p.chain']);
     expect((await replay('update/b', '--update')).exit).toBe(0);
     const paths = [scenario('update/a', 'check -n 3 -f 1'), manifest];
     const contents = () => paths.map((it) => readFileSync(it, 'utf8'));

@@ -1,28 +1,22 @@
 import { expect, test } from 'vitest';
 import type { Warning } from '../../src/report/warning.js';
-import type { ExpectedResult } from '../../src/scenario/expectation.js';
-import type { ScenarioOutcome } from '../../src/scenario/replay.js';
-import { scenarioWarnings } from '../../src/scenario/warnings.js';
+import type { ExpectedResult } from '../../src/scenario/format/expectation.js';
+import type { PipelineResult } from '../../src/scenario/replay/pipeline.js';
+import { scenarioWarnings } from '../../src/scenario/replay/warnings.js';
 import { replicationCode } from '../../src/topics/replication/codes.js';
-import { PROOF, REJECTED, resultOf, SKETCH, UNFINISHED } from './results.js';
+import { PROOF, plannedOf, REJECTED, resultOf, SKETCH, UNFINISHED } from './results.js';
 
 function codesOf(
   run: string,
   expected: object,
-  { update, ...outcome }: Partial<ScenarioOutcome> & { update?: ExpectedResult },
+  { result, update }: { result: PipelineResult; update?: ExpectedResult },
 ) {
-  const scenario = { title: '', run, expect: { exit: 0, ...expected } };
-  const warnings = scenarioWarnings(
-    { manifest: 'a', scenario },
-    { differences: [], ...outcome },
-    update,
-  );
-  return warnings.map((it) => it.code);
+  const planned = plannedOf({ run, expect: { exit: 0, ...expected } });
+  return scenarioWarnings(planned, result, update).map((it) => it.code);
 }
 
 const warning = (code: Warning['code']) => ({ source: 'a', code, at: undefined, message: '' });
 const LATE = { exit: 0, facts: PROOF, warnings: [warning('claim.late-deadline')] };
-const CHANGED = [{ kind: 'other', message: '' }] as const;
 
 test.each([
   [{}, true],
@@ -41,11 +35,6 @@ test('an expectation accepts no warning of an earlier command', () => {
   expect(codes).toEqual(['claim.late-deadline']);
 });
 
-test('a scenario that fails gets no warning', () => {
-  expect(codesOf('check a', {}, { result: resultOf(LATE), differences: CHANGED })).toEqual([]);
-  expect(codesOf('check a', {}, {})).toEqual([]);
-});
-
 test.each([
   [{ exit: 0 }, { exit: 0 }, false],
   [{ exit: 3 }, { exit: 0 }, true],
@@ -62,8 +51,10 @@ test.each([
   ['check a', { result: PROOF }, PROOF, false],
   ['check a', { result: PROOF }, UNFINISHED, true],
   ['check a', { json: PROOF }, REJECTED, true],
-  ['check a', { result: UNFINISHED }, REJECTED, false],
-  ['check a', { result: SKETCH }, REJECTED, false],
+  ['check a', { result: UNFINISHED }, REJECTED, true],
+  ['check a', { result: SKETCH }, REJECTED, true],
+  ['verify a', { result: { verdicts: [] } }, REJECTED, true],
+  ['grade a b', {}, REJECTED, true],
   ['check a b', { result: { verdicts: [PROOF, PROOF] } }, { verdicts: [PROOF, SKETCH] }, true],
   ['check a', {}, PROOF, false],
   ['check a', {}, REJECTED, true],
@@ -71,18 +62,17 @@ test.each([
   ['similar a b', {}, REJECTED, false],
 ])('an update of "%s" from %j to %j loses a proof: %s', (run, before, facts, isLost) => {
   const update = { exit: facts === REJECTED ? 1 : 0, result: facts };
-  expect(
-    codesOf(run, before, { result: resultOf({ facts }), differences: CHANGED, update }),
-  ).toEqual(isLost ? ['scenario.lost-proof'] : []);
+  expect(codesOf(run, before, { result: resultOf({ facts }), update })).toEqual(
+    isLost ? ['scenario.lost-proof'] : [],
+  );
 });
 
 test('the field that a hint suggests accepts its warning', () => {
   const outcome = {
     result: resultOf({ warnings: [warning(replicationCode('trace.silent-log'))] }),
-    differences: [],
   };
   const scenario = { title: '', run: 'replicate trace a', expect: { exit: 0 } };
-  const { hint } = scenarioWarnings({ manifest: 'a', scenario }, outcome)[0]!;
+  const { hint } = scenarioWarnings(plannedOf(scenario), outcome.result)[0]!;
   const [, field] = /^to accept this warning, add (.*\])/.exec(hint!)!;
   expect(codesOf(scenario.run, { result: JSON.parse(`{${field}}`) }, outcome)).toEqual([]);
 });
@@ -91,9 +81,9 @@ test.each([
   [2, []],
   [3, ['scenario.lost-proof']],
 ])('an update of a proof for f=2 to an unfinished one for f=%i gives %j', (f, codes) => {
-  const before = { result: { ...PROOF, model: { f: 2, rounds: 1 } } };
+  const before = { exit: 1, result: { ...PROOF, model: { f: 2, rounds: 1 } } };
   const facts = { ...PROOF, verdict: 'unfinished', model: { f, rounds: 1 } };
-  const outcome = { result: resultOf({ exit: 1, facts }), differences: CHANGED };
+  const outcome = { result: resultOf({ exit: 1, facts }) };
   expect(codesOf('check a', before, { ...outcome, update: { exit: 1, result: facts } })).toEqual(
     codes,
   );
@@ -104,12 +94,12 @@ test.each([
   [3, []],
 ])('an update from 2 rounds to %i gives the warnings %j', (rounds, codes) => {
   const proof = (it: number) => ({ exit: 0, result: { ...PROOF, model: { rounds: it } } });
-  const outcome = { result: resultOf({ exit: 0 }), differences: CHANGED, update: proof(rounds) };
+  const outcome = { result: resultOf({ exit: 0 }), update: proof(rounds) };
   expect(codesOf('check a', proof(2), outcome)).toEqual(codes);
 });
 
 test('an update that records an error in place of a proven algorithm gets a warning', () => {
-  const outcome = { result: resultOf({ exit: 2 }), differences: CHANGED, update: { exit: 2 } };
+  const outcome = { result: resultOf({ exit: 2 }), update: { exit: 2 } };
   const codes = codesOf('refute a.py', { result: { verdict: 'proven' } }, outcome);
   expect(codes).toEqual(['scenario.lost-proof']);
 });

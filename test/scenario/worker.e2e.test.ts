@@ -1,10 +1,12 @@
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { replay } from '../../src/scenario/replay.js';
-import { ScenarioWorker } from '../../src/scenario/worker.js';
+import { ScenarioWorker } from '../../src/app/cli/scenarios/worker/worker.js';
+import type { PipelineRunner } from '../../src/scenario/replay/pipeline.js';
+import { replay } from '../../src/scenario/replay/replay.js';
 import { emptyFolder, writerIn } from '../folder.js';
 import { sampled } from '../law.js';
 import { BUNDLED_SCENARIOS } from './bundled.js';
+import { plannedOf } from './results.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -14,9 +16,13 @@ const worker = new ScenarioWorker();
 afterAll(() => worker.stop());
 const { signal } = new AbortController();
 
+function runnerFor(seconds: number): PipelineRunner {
+  return { parallelism: 1, run: (pipeline) => worker.run(pipeline, seconds, signal) };
+}
+
 function outcomeOf(run: string, { seconds = 600, isTrusted = true } = {}) {
-  const scenario = { title: run, run, expect: { exit: 0 } };
-  return replay(scenario, { folder, isTrusted }, { worker, seconds, signal });
+  const planned = plannedOf({ run }, { directory: folder });
+  return replay({ ...planned, manifest: `${folder}/scenario.json`, isTrusted }, runnerFor(seconds));
 }
 
 async function expectWorkerToAnswer(): Promise<void> {
@@ -54,8 +60,7 @@ test('a pipeline streams, so its writer stops when its reader has seen enough', 
 const names = [...sampled(BUNDLED_SCENARIOS)];
 const shuffled = fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), 1).flat();
 
-test.each(shuffled)('$name passes in a shuffled order', async ({ folder: own, scenario }) => {
-  const supervision = { worker, seconds: 600, signal };
-  const { differences } = await replay(scenario, { folder: own, isTrusted: true }, supervision);
+test.each(shuffled)('$name passes in a shuffled order', async (planned) => {
+  const { differences } = await replay(planned, runnerFor(600));
   expect(differences).toEqual([]);
 });

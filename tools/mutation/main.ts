@@ -17,7 +17,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   'src/kernel': ['test/kernel', 'test/rejects'],
   'src/model/view.ts': ['test/model/view.test.ts'],
   'src/commands/proof': ['test/commands/proof/', 'test/app/cli/redirection.test.ts'],
-  'src/scenario': ['test/scenario', 'test/app/cli/scenario/scenario-report.test.ts'],
+  'src/scenario': ['test/scenario', 'test/app/cli/scenarios/command-report.test.ts'],
   'src/support/input': ['test/support/input'],
   'src/proof/read': ['test/proof/read', 'test/proof/check/check-chain.test.ts', 'test/rejects'],
   'src/proof/lemmas/format': ['test/proof/lemmas/format', 'test/kernel/proof/rejects'],

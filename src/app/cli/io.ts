@@ -37,10 +37,15 @@ export interface Io {
   readonly holdInterrupts: () => () => Promise<void>;
   /** Receives each output file that a scenario discards, in place of the disk. */
   readonly writeDiscarded?: Files['write'];
+  /** Tells a scenario about each file that its command reads. */
+  readonly onRead?: (path: string) => void;
 }
 
 /** The process without its streams. */
-export type ProcessState = Pick<Io, 'env' | 'signal' | 'holdInterrupts' | 'writeDiscarded'>;
+export type ProcessState = Pick<
+  Io,
+  'env' | 'signal' | 'holdInterrupts' | 'writeDiscarded' | 'onRead'
+>;
 
 /** The reader of our output has closed the pipe, as in `| head`. This is not an error. */
 export class ClosedPipe extends Error {}

@@ -34,8 +34,7 @@ export interface ParsedAction {
  */
 export async function runAction(context: ProgramContext, action: ParsedAction): Promise<Answers> {
   const { command, result } = action;
-  const paths = pathsOf(command);
-  const inputs = paths.filter(({ name }) => !name.startsWith('--'));
+  const inputs = pathsOf(command).filter(({ name }) => !name.startsWith('--'));
   const input = inputs.length === 1 ? inputs[0]?.value : undefined;
   context.running = { name: nameOf(command), input };
 
@@ -44,7 +43,7 @@ export async function runAction(context: ProgramContext, action: ParsedAction): 
 
   const reply = await action.run();
   const attachments = attachmentsOf(reply).map((attached) => commandAnswer(command, attached));
-  const main = { ...commandAnswer(command, reply), result, paths };
+  const main = { ...commandAnswer(command, reply), result };
 
   for (const note of await ignoredOptionNotes(command, [...attachments, main])) {
     await context.note(note);

@@ -1,5 +1,5 @@
 import type { Answer } from '../../report/answer.js';
-import { readDirectives } from '../../scenario/proof-comments.js';
+import { readProofComments } from '../../scenario/format/proof-comments.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import { visible } from '../../support/text/escape.js';
 import type { Context } from '../framework/host/context.js';
@@ -14,7 +14,7 @@ export async function withDirectivesExplained(
   { name, quoted, input }: InputFile,
   answer: Answer,
 ): Promise<Answer> {
-  const { directives } = await readDirectives(input.isJson ? [] : [input.head]);
+  const { directives } = await readProofComments(input.isJson ? [] : [input.head]);
 
   const options = directives.find(({ key }) => key === 'options');
   if (options) {

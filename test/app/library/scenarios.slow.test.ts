@@ -43,7 +43,7 @@ function callOf([name, ...words]: readonly string[], folder: string) {
 async function* casesOf(name: string, operands: number) {
   for (const {
     name: scenario,
-    folder,
+    paths: { directory: folder },
     scenario: { run },
   } of BUNDLED_SCENARIOS) {
     const [words] = commandsOf(run);

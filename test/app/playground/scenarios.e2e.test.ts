@@ -7,7 +7,7 @@ import type { ProgramInput, ProgramOutput } from '../../../src/app/playground/pr
 import { packText } from '../../../src/explorer/editor/packed-text.js';
 import { hashesOf } from '../../../src/explorer/html.js';
 import { commandsOf } from '../../../src/scenario/command-line.js';
-import { differences } from '../../../src/scenario/differences.js';
+import { differences } from '../../../src/scenario/replay/differences.js';
 import { launchBrowser } from '../../browser.js';
 import { sampled } from '../../law.js';
 import { BUNDLED_SCENARIOS } from '../../scenario/bundled.js';
@@ -32,7 +32,7 @@ afterAll(() => browser?.close());
 // `.ci/run` replays all of these on the command line, so only their browser variants are sampled.
 test.each(sampled(BUNDLED_SCENARIOS).map((it) => [it.name, it] as const))(
   'the scenario %s passes, and a browser prints what the command line prints',
-  async (_name, { folder, scenario }) => {
+  async (_name, { paths: { directory: folder }, scenario }) => {
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);

@@ -5,7 +5,7 @@ import { NO_RESULT } from '../../../commands/framework/declare/result.js';
 import { shardSchema } from '../../../proof/check/shard/schema.js';
 import { proofSchema } from '../../../proof/lemmas/format/schema.js';
 import { chainSchema } from '../../../proof/read/json/schema.js';
-import { scenarioSchema } from '../../../scenario/scenario.js';
+import { scenarioSchema } from '../../../scenario/format/scenario.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { jsonDocument } from '../../../support/text/json.js';
 import { type SchemaEntry, TOPICS } from '../../topics.js';

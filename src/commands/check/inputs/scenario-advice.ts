@@ -1,4 +1,5 @@
-import { PROOF_FILE, readProofComments } from '../../../scenario/proof-comments.js';
+import { PROOF_FILE } from '../../../scenario/format/file-names.js';
+import { readProofComments } from '../../../scenario/format/proof-comments.js';
 import { openWithoutFormat } from '../../../support/input/input.js';
 import { shellWord } from '../../../support/text/shell.js';
 import type { Context } from '../../framework/host/context.js';
@@ -30,5 +31,5 @@ async function isScenario(files: Files, { path, kind }: FileAccount): Promise<bo
   }
   const input = await openWithoutFormat(files.read(path));
   await input.close();
-  return (await readProofComments([input.head])) !== undefined;
+  return (await readProofComments([input.head])).expectation !== undefined;
 }

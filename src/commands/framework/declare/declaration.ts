@@ -3,7 +3,6 @@ import type { Answer } from '../../../report/answer.js';
 import type { PictureSize } from '../../options/picture.js';
 import type { Reporter } from '../../options/specs/reporter.js';
 import type { Context } from '../host/context.js';
-import type { GivenPath } from './option.js';
 import type { ResultOf } from './result.js';
 
 /**
@@ -44,7 +43,6 @@ export interface CommandAnswer {
   readonly command: string;
   readonly answer: Answer;
   readonly form: OutputForm;
-  /** For scenarios: what the main answer's result is, and which paths the command was given. */
+  /** For scenarios: what the main answer's result is. */
   readonly result?: ResultOf;
-  readonly paths?: readonly GivenPath[];
 }

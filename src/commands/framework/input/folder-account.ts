@@ -1,6 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import type { SkippedFile } from '../../../report/skipped-files.js';
-import { hasExpectationAtTop, PROOF_FILE } from '../../../scenario/proof-comments.js';
+import { PROOF_FILE } from '../../../scenario/format/file-names.js';
+import { hasExpectationAtTop } from '../../../scenario/format/proof-comments.js';
 import type { AsyncWork } from '../../../support/work.js';
 import type { Context } from '../host/context.js';
 import { type Files, ignoreSystemError } from '../host/files.js';
@@ -105,7 +106,7 @@ export function doubtAbout(file: FileAccount): SkippedFile | undefined {
 /** Says what one file is, apart from whether it is a backup. */
 export async function identify(
   files: Files,
-  { path, isDangling }: WalkedFile,
+  { path, isDangling }: { readonly path: string; readonly isDangling?: boolean },
   depth: SearchDepth,
 ): Promise<Omit<FileAccount, 'path'>> {
   if (isDangling) {

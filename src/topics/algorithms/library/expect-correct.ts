@@ -8,7 +8,7 @@ import { formatExecution, parseByzantineExecution } from '../../../model/notatio
 import { readExecution } from '../../../proof/read/execution.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { PLAIN } from '../../../report/style.js';
-import { isWithin } from '../../../scenario/permissions.js';
+import { isWithin } from '../../../scenario/location.js';
 import { Reading } from '../../../support/input/reading.js';
 import { shellOf } from '../../../support/text/shell.js';
 import type { AlgorithmCheck } from '../algorithm/algorithm.js';

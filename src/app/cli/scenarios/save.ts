@@ -1,0 +1,91 @@
+import { dirname } from 'node:path';
+import { CommandError } from '../../../commands/framework/command-error.js';
+import type { Context } from '../../../commands/framework/host/context.js';
+import { unwritable } from '../../../commands/framework/host/files.js';
+import { Backups } from '../../../commands/framework/output/backups.js';
+import { bytesToReplace } from '../../../commands/framework/output/regular-files.js';
+import { formatScenario, type Scenario } from '../../../scenario/format/scenario.js';
+import type { ReplayOptions } from '../../../scenario/options.js';
+import { environmentOf } from '../../../scenario/permissions.js';
+import type { ReplayPlan } from '../../../scenario/plan/plan.js';
+import type { PipelineRunner } from '../../../scenario/replay/pipeline.js';
+import type { Redraw } from '../../../scenario/replay/redraws.js';
+import type { RedrawnFigure, ReplayedScenario } from '../../../scenario/replay/replay.js';
+import { replayForUpdate } from '../../../scenario/replay/update.js';
+import { visible } from '../../../support/text/escape.js';
+import { allCodes } from '../../topics.js';
+import { DiskFiles } from '../files/disk-files.js';
+import type { Io } from '../io.js';
+
+/* Everything that `scenarios --update` and `new scenario` write. */
+
+/** Replays a plan for `--update`, redraws its figures if it may, and saves the new results. */
+export async function updateAndSave(
+  io: Io,
+  context: Context,
+  plan: ReplayPlan,
+  options: ReplayOptions,
+  runner: PipelineRunner,
+): Promise<readonly ReplayedScenario[]> {
+  const backups = new Backups(context.files);
+  const redraw = (outdated: Redraw): Promise<RedrawnFigure | undefined> =>
+    redrawFigure(outdated, runner, backups).catch((error: unknown) => noteFailure(context, error));
+  const replayed = await replayForUpdate(plan, options, {
+    runner,
+    redraw,
+    codes: await allCodes(),
+  });
+
+  for (const { planned, update } of replayed) {
+    if (update) {
+      await saveScenario(io, planned.manifest, { ...planned.scenario, expect: update });
+    }
+  }
+  return replayed;
+}
+
+/** Writes a scenario as JSON, and replaces any file at that path. */
+export function saveScenario(io: Io, manifest: string, scenario: Scenario): Promise<void> {
+  return new DiskFiles(io, true).write(manifest, (sink) => sink.write(formatScenario(scenario)));
+}
+
+/**
+ * Runs the commands that write a figure, with the permission to write in the working folder.
+ * @throws CommandError if the figure or its copy cannot be written
+ */
+async function redrawFigure(
+  redraw: Redraw,
+  runner: PipelineRunner,
+  backups: Backups,
+): Promise<RedrawnFigure> {
+  const { file, commands, directory } = redraw;
+  const { files } = backups;
+  await files.makeFolder(dirname(file));
+
+  const previous = mayBeEditedByHand(redraw) ? await bytesToReplace(files, file) : undefined;
+  const copy = previous && (await backups.keep(file, previous));
+
+  const environment = environmentOf({ folder: '.', isTrusted: true });
+  const reply = await runner.run({ commands, directory, environment, figures: [] });
+  if (typeof reply === 'string') {
+    throw unwritable(file, reply);
+  }
+  const failure = reply.reports.find((report) => report.failure)?.failure;
+  if (failure) {
+    throw new CommandError(failure);
+  }
+  return { file, copy };
+}
+
+/** People edit a figure in LaTeX, and the proofs that `generate` and `expand` write. */
+function mayBeEditedByHand({ file, commands }: Redraw): boolean {
+  return commands.at(-1)?.[0] !== 'draw' || /\.tex$/i.test(file);
+}
+
+/** A figure that cannot be redrawn stays outdated, so its scenario fails. */
+async function noteFailure(context: Context, error: unknown): Promise<undefined> {
+  if (!(error instanceof CommandError)) {
+    throw error;
+  }
+  await context.note(`note: ${visible(error.diagnostic.message)}\n`);
+}

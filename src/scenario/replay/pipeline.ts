@@ -1,0 +1,74 @@
+import type { Facts } from '../../report/answer.js';
+import type { Warning } from '../../report/warning.js';
+import type { Diagnostic } from '../../support/input/diagnostic.js';
+import type { Location } from '../location.js';
+
+/* What `scenarios` and its workers send each other. */
+
+/** Runs pipelines, each under a time limit. */
+export interface PipelineRunner {
+  /** How many pipelines should run at a time. */
+  readonly parallelism: number;
+  /** @throws the reason of an interrupt */
+  run(pipeline: Pipeline): Promise<PipelineReply>;
+}
+
+/** The commands of a scenario. Each reads what the one before it writes. */
+export interface Pipeline {
+  readonly commands: readonly (readonly string[])[];
+  readonly directory: string;
+  /** The variables that hold the commands' permissions. */
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The output files to compare with those on the disk. */
+  readonly figures: readonly string[];
+}
+
+/** A worker's answer. A string says why the pipeline has no result. */
+export type PipelineReply = PipelineResult | string;
+
+/** What a pipeline wrote, and the exit code of its last command. */
+export interface PipelineResult {
+  readonly exit: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** One for each command. It is empty if the command ended without an answer. */
+  readonly reports: readonly CommandReport[];
+}
+
+/** What a command tells its scenario, whatever it has printed. */
+export interface CommandReport {
+  /** The result that the command declares, if it has one. */
+  readonly facts?: Facts | undefined;
+  /** Facts that are not recorded, but that an older or a hand-written scenario may expect. */
+  readonly otherFacts?: Facts;
+  readonly warnings?: readonly Warning[] | undefined;
+  readonly exit?: number;
+  /** If there are several verdicts, the file or the size that each is about. */
+  readonly subjects?: readonly string[] | undefined;
+  /** The number of the first process in each input, in the order of the facts about them. */
+  readonly numberings?: readonly number[];
+  /** Why the command could not run. */
+  readonly failure?: Diagnostic | undefined;
+  /** What a valid chain shows, if that is less than the bound. */
+  readonly shortfall?: string | undefined;
+  /** The first error in an input. */
+  readonly cause?: { readonly source: string; readonly diagnostic: Diagnostic } | undefined;
+  readonly format?: string | undefined;
+  /** The files that it has read. */
+  readonly filesRead?: readonly Location[];
+  /** The names of the inputs for which it has a verdict, a mark or an error. */
+  readonly judged?: readonly string[];
+  /** One for each of the pipeline's `figures` that it has produced in full. */
+  readonly comparisons?: readonly FileComparison[];
+  /** Set if the command ran without reading what the command before it wrote. */
+  readonly ignoresPipe?: boolean;
+}
+
+/** How the `file` on the disk compares with a command's output, apart from line ends. */
+export type FileComparison =
+  | { readonly kind: 'current' | 'stale' | 'missing'; readonly file: string }
+  | { readonly kind: 'incomparable'; readonly file: string; readonly reason: string };
+
+export function filesReadBy({ reports }: PipelineResult): readonly Location[] {
+  return reports.flatMap(({ filesRead = [] }) => filesRead);
+}
