@@ -8,6 +8,7 @@ import { formatScenario, type Scenario } from '../../../scenario/format/scenario
 import type { ReplayOptions } from '../../../scenario/options.js';
 import { environmentOf } from '../../../scenario/permissions.js';
 import type { ReplayPlan } from '../../../scenario/plan/plan.js';
+import { isMishap } from '../../../scenario/replay/new-expectation.js';
 import type { PipelineRunner } from '../../../scenario/replay/pipeline.js';
 import type { Redraw } from '../../../scenario/replay/redraws.js';
 import type { RedrawnFigure, ReplayedScenario } from '../../../scenario/replay/replay.js';
@@ -70,9 +71,9 @@ async function redrawFigure(
   if (typeof reply === 'string') {
     throw unwritable(file, reply);
   }
-  const failure = reply.reports.find((report) => report.failure)?.failure;
-  if (failure) {
-    throw new CommandError(failure);
+  if (isMishap(reply)) {
+    const failure = reply.reports.find((report) => report.failure)?.failure;
+    throw failure ? new CommandError(failure) : unwritable(file, 'its command has crashed');
   }
   return { file, copy };
 }
