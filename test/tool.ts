@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -43,6 +44,13 @@ export function tool(name: keyof typeof TOOLS, context: TestContext): string {
   const path = commands.flatMap(pathsOf).find(isExecutable);
   if (path !== undefined) return path;
   return missing(`${name} is not installed (apt-get install ${packages})`, context);
+}
+
+/** The path of pdflatex, if it also has the class `exam`. */
+export function latexWithExamClass(context: TestContext): string {
+  const pdflatex = tool('LaTeX', context);
+  if (spawnSync('kpsewhich', ['exam.cls']).status === 0) return pdflatex;
+  return missing('the exam class is not installed (apt-get install texlive-latex-extra)', context);
 }
 
 /** Python 3.15 with NumPy, which `.ci/run` installs with micromamba. */

@@ -39,7 +39,7 @@ export function printedGiveaways(
         typesOf(sheet)[j] === 'continue' &&
         forms[j]!.every((it) => lines.includes(it));
       return i !== j && (showsEnds || lines.some(isLeak))
-        ? [{ shownIn: i + 1, askedIn: j + 1 }]
+        ? [{ shownIn: i + 1, askedIn: j + 1, isRenamed: false }]
         : [];
     }),
   );

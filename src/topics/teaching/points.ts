@@ -14,3 +14,10 @@ export function shareOf(points: number, share: number): number {
 export function pointsIn(text: string): number | undefined {
   return /^\s*\d{1,9}(?:[.,]\d+)?\s*$/.test(text) ? Number(text.replace(',', '.')) : undefined;
 }
+
+/** Divides points equally among some parts, in half points. The last part gets the remainder. */
+export function pointsOfParts(points: number, parts: number): readonly number[] {
+  const share = Math.floor((2 * points) / parts) / 2;
+  const earlier = Array<number>(parts - 1).fill(share);
+  return [...earlier, sumOf([points, -sumOf(earlier)])];
+}

@@ -16,6 +16,7 @@ import { exposureOf } from '../giveaways.js';
 import type { Wording } from '../prose.js';
 import type { DetourNames } from '../texts/en.js';
 import { chainFile, executionsOf, formWithEnds, sameEnds } from './chain-steps.js';
+import { resemblesDetour } from './detour-resemblance.js';
 import { answerRow } from './paper-answers.js';
 import { questionSteps } from './step-tables.js';
 
@@ -39,6 +40,8 @@ export const detourExercise: MakeExercise = (source) => {
     sentence({
       sender: processName(names, message.sender),
       receiver: processName(names, message.receiver),
+      listener: processName(names, itemAt(steps, 1).witness ?? 0),
+      bystander: processName(names, itemAt(steps, 2).witness ?? 0),
       round: message.round,
     });
   const hint = sizeFor(source.difficulty, [words.crashHint, () => words.stepHint, () => '']);
@@ -54,19 +57,25 @@ export const detourExercise: MakeExercise = (source) => {
     } = answerRow(source, steps, { ...LOOK, drawn: BLANKS }, copy);
     return [
       { task: sentences(words.given) },
-      { task: words.why, room: 3, key: [about(words.because)] },
+      { task: words.why, room: 3, key: [about(words.because)], credit: about(words.whyCredit) },
       {
         ...row,
         ...(picture && { picture: asDetour(picture) }),
         task: sentences(() => words.draw(model.f), hint),
-        key: [...key, about(words.others)],
+        key: [about(words.links), about(words.others), ...key],
+        credit: about(words.drawCredit),
       },
     ];
   };
 
   return {
     given: executionsOf(ends),
-    exposure: exposureOf(model, { shown: ends, solution: steps, asksForAnyChain: true }),
+    exposure: exposureOf(model, {
+      shown: ends,
+      solution: steps,
+      asksForAnyChain: true,
+      isResembledBy: (executions) => resemblesDetour(model, executions),
+    }),
     title: words.title,
     task: sentences(words.given, () => words.find, hint),
     picture: (isSolved, names) => asDetour(draw(isSolved, names)),

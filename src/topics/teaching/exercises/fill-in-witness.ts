@@ -31,7 +31,11 @@ export const fillInWitness: MakeExercise = (source) => {
     task,
     picture: questionSteps(model, steps, { links: 'asked' }),
     onPaper: (copy) => [
-      { task: texts.paper.witness, ...answerRow(source, steps, { drawn: [] }, copy) },
+      {
+        task: texts.paper.witness,
+        credit: texts.paper.credit.boxes,
+        ...answerRow(source, steps, { drawn: [] }, copy),
+      },
     ],
     questions,
     chain: {

@@ -30,7 +30,15 @@ export const lastLinks: MakeExercise = (source) => {
     picture: questionSteps(model, steps, { links: 'asked', blank: blanks }),
     onPaper(copy) {
       const { key = [], ...row } = answerRow(source, steps, { drawn: blanks }, copy);
-      return [{ ...row, task: texts.paper.continue(name), key: [...key, texts.paper.anyValid] }];
+      const { paper } = texts;
+      return [
+        {
+          ...row,
+          task: paper.continue(name),
+          key: [...key, paper.anyValid],
+          credit: paper.credit.chain,
+        },
+      ];
     },
     questions: [],
     chain: {

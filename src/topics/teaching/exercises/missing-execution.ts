@@ -65,6 +65,7 @@ export const missingExecution: MakeExercise = (source) => {
           task: (names) =>
             [texts.paper.missing, ...more(names, describedSteps(source, ends, names))].join(' '),
           key: [...key, ...alternativeWords(source, pair, others)],
+          credit: texts.paper.credit.chain,
         },
       ];
     },

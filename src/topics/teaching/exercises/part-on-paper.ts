@@ -38,14 +38,16 @@ export function chainOnPaper(source: PaperSource, asked: AskedChain, copy: Paper
   if (!isDrawable(model) || links > MAX_PRINTED_LINKS) {
     const hasOutline = copy.isSolved && isDrawable(model);
     const outline = hasOutline && { picture: solutionFigure(model, solution, copy.names) };
-    return { ...linedTask(task, texts), ...outline, key: [texts.part.longSolution(links)] };
+    const key = [texts.part.longSolution(links)];
+    return { ...linedTask(task, texts), ...outline, key, credit: texts.paper.credit.whole };
   }
   const hasFrames = links <= MAX_DRAWN_LINKS;
   const instruction = hasFrames ? texts.part.frames : texts.part.lines;
   const wholeTask: Wording = (names) => `${worded(task, names)} ${instruction}`.trim();
   if (copy.isSolved) {
     const { key = [], ...row } = answerRow(source, solution, { drawn: [] }, copy);
-    return { ...row, task: wholeTask, key: [...key, texts.paper.anyValid] };
+    const credit = hasFrames ? texts.paper.credit.chain : texts.paper.credit.whole;
+    return { ...row, task: wholeTask, key: [...key, texts.paper.anyValid], credit };
   }
   return hasFrames
     ? { task: wholeTask, ...emptyFrames(source, asked, solution, copy) }

@@ -71,7 +71,12 @@ function paperTasks(
   const picture = questionSteps(model, longSteps, { links: 'claimed' })(false, copy.names);
   return [
     { task: paper.longChain(longSteps.length - 1), picture },
-    { ...row, task: paper.shorter(shortSteps.length - 1), key: [...key, paper.anyValid] },
+    {
+      ...row,
+      task: paper.shorter(shortSteps.length - 1),
+      key: [...key, paper.anyValid],
+      credit: paper.credit.chain,
+    },
   ];
 }
 

@@ -1,10 +1,17 @@
 import { LANGUAGES } from '../texts/languages.js';
 
-/** The end of a key's title in any language and format. A PDF may have it in hexadecimal UTF-16. */
+/** The first line of a file for the exam class, which has a key but no title. */
+export const SECRET_NOTICE = '% KEEP THIS FILE SECRET, because it contains the key';
+
+/**
+ * That notice, or the end of a key's title in any language and format. A PDF may have its title in
+ * hexadecimal UTF-16.
+ */
 export const KEY_TITLE = new RegExp(
   Object.values(LANGUAGES)
     .map(({ head }) => head.solutions(''))
     .flatMap((ending) => [`${ending}(?:[):}]|</title>|$)`, `/Title <\\w+${hexOf(ending)}>`])
+    .concat(`^${SECRET_NOTICE}`)
     .join('|'),
   'm',
 );

@@ -84,15 +84,15 @@ function sectionText(section: PrintedSection, style: SheetStyle): string {
   ].join('\n');
 }
 
-function centred(content: string): string {
+export function centred(content: string): string {
   return `{\\centering\n${content}\\par}`;
 }
 
-function paragraph(spans: Prose): readonly string[] {
+export function paragraph(spans: Prose): readonly string[] {
   return spans.length === 0 ? [] : [`${inline(spans)}\n`];
 }
 
-function inline(spans: Prose): string {
+export function inline(spans: Prose): string {
   return formatProse(spans, tex, code);
 }
 
@@ -120,9 +120,10 @@ function verbatim(file: string): string {
   return [`\\begin{form}{${codeSize(file)}}`, ...lines, '\\end{form}'].join('\n');
 }
 
-function tableText([header = [], ...rows]: SheetBlock['table']): string {
+/** @param textWidth the width of the second of two columns, which holds sentences */
+export function tableText([header = [], ...rows]: SheetBlock['table'], textWidth = '14cm'): string {
   const line = (cells: readonly Prose[]) => `${cells.map(inline).join(' & ')} \\\\`;
-  const columns = header.map((_, i) => (header.length === 2 && i === 1 ? 'p{14cm}' : 'l')).join('');
+  const columns = header.length === 2 ? `lp{${textWidth}}` : 'l'.repeat(header.length);
   return [
     `\\renewcommand{\\arraystretch}{1.4}\\begin{tabular}{${columns}}`,
     `${line(header)}\\hline`,

@@ -51,7 +51,7 @@ export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSe
     exercises.map((blocks, i) =>
       blocks.flatMap((block) => {
         const draw = (picture: SheetPicture) =>
-          sheetFigure(picture, sheet.texts, scale, block.needsLegend);
+          sheetFigure(picture, sheet.texts, scale, { hasLegend: block.needsLegend });
         return sectionsOf(block, draw, i > 0 || isOnEachPage ? height : first, height);
       }),
     );
@@ -132,7 +132,7 @@ interface Section extends PrintedSection {
 }
 
 /** Splits an exercise into the fewest sections that each fit on a page. */
-function sectionsOf(
+export function sectionsOf(
   whole: SheetBlock,
   draw: (picture: SheetPicture) => ScaledFigure,
   firstHeight: number,

@@ -9,16 +9,20 @@ import type { SheetTask } from '../tasks/task-list.js';
 import type { Worksheet } from '../worksheet.js';
 import type { SheetStyle } from './sheet-style.js';
 
-/** The definitions that a reader of these tasks needs. */
+/**
+ * The definitions that a reader of these tasks needs.
+ * @param labelOf says how the text refers to the task with an index
+ */
 export function preface(
   { texts, firstInChains }: Worksheet,
   tasks: readonly SheetTask[],
   { naming, answers, isSolved }: SheetStyle,
+  labelOf = (index: number): string => `${index + 1}`,
 ): readonly Prose[] {
   const words = texts.preface;
   const [model] = tasks.flatMap((task) => describedModel(task) ?? []);
-  const described = tasks.flatMap((task, i) => (describedModel(task) ? `${i + 1}` : []));
-  const scope = described.length < tasks.length ? `${words.scope(described)} ` : '';
+  const described = tasks.flatMap((task, i) => (describedModel(task) ? labelOf(i) : []));
+  const scope = described.length < tasks.length ? `${words.scope([...new Set(described)])} ` : '';
   const size = model && (hasSeveralSizes(tasks) ? words.sizes : words.size(model));
 
   const processes = (it: Names) => [0, 1, 2].map((p) => processName(it, p));

@@ -1,3 +1,4 @@
+import { itemAt } from '../../../support/collections/item-at.js';
 import type { Names } from '../../../support/text/names.js';
 import type { SheetPicture } from '../exercise.js';
 import {
@@ -8,8 +9,10 @@ import {
   lineLabel,
   type PaperTask,
 } from '../exercise.js';
-import { type Prose, prose, typedProse, type Wording } from '../prose.js';
+import { pointsOfParts } from '../points.js';
+import { type Prose, prose, typedProse, type Wording, worded } from '../prose.js';
 import type { SheetTask } from '../tasks/task-list.js';
+import type { SheetTexts } from '../texts/en.js';
 import type { Worksheet } from '../worksheet.js';
 import { cellsIn } from './alternative-text.js';
 import { coversSubject, describedModel, hasSeveralSizes } from './preface.js';
@@ -46,6 +49,8 @@ export interface SheetBlock {
   readonly continued: string;
   /** Printed next to the heading: the student's name and the points. */
   readonly margin: readonly string[];
+  /** Set if it is a lettered part of its exercise. */
+  readonly part?: { readonly letter: string; readonly points: number };
   readonly task: Prose;
   readonly picture: SheetPicture | undefined;
   /** False if a legend elsewhere on the page is enough. */
@@ -89,34 +94,69 @@ export function blocksOf(
   inText = style.naming,
 ): readonly (readonly SheetBlock[])[] {
   const { texts, student, list } = sheet;
-  const isOnPaper = style.answers === 'paper';
-  const names = namesInDiagrams(sheet, style);
+  const contents = list.tasks.map((_, i) => exerciseBlocks(sheet, i, style, inText));
 
-  const exercises = list.tasks.map((task, i) => {
-    const exercise = sheet.exercises[i]!;
-    const heading = headingOf(sheet, i);
+  const exercises = contents.map((blocks, i) => {
+    const task = itemAt(list.tasks, i);
+    const heading = `${i + 1}. ${titleOf(sheet, i)}`;
     const margin = [student?.name ?? '', texts.points(task.points)].filter(Boolean);
-
-    const onPaper = isOnPaper ? exercise.onPaper?.({ isSolved: style.isSolved, names }) : undefined;
-    const blocks =
-      onPaper?.map((subtask) => paperBlock(subtask, style, inText)) ??
-      withFileApart(blockOf(exercise, i + 1, sheet, style, inText), exercise);
-
-    return blocks.map((block, k) => ({
-      ...block,
-      id: k === 0 ? `${i + 1}` : lineLabel(i + 1, k),
-      heading: k === 0 ? heading : '',
-      continued: texts.head.continued(heading),
-      margin,
-      task: k === 0 ? withOwnText(task, block.task) : block.task,
-    }));
+    return blocks.map((block, k) => {
+      const { part } = block;
+      const label = part ? prose(`(${part.letter}) (${texts.points(part.points)}) `) : [];
+      const words = [...label, ...block.task];
+      return {
+        ...block,
+        id: k === 0 ? `${i + 1}` : lineLabel(i + 1, k),
+        heading: k === 0 ? heading : '',
+        continued: texts.head.continued(heading),
+        margin,
+        task: k === 0 ? withOwnText(task, words) : words,
+      };
+    });
   });
 
-  if (!isOnPaper || style.isSolved || !coversSubject(list.tasks, 'chain')) return exercises;
+  const example = style.isSolved ? undefined : exampleBlock(sheet, style, contents.flat());
+  return example ? [[example], ...exercises] : exercises;
+}
 
-  const pictures = exercises.flat().flatMap(({ picture }) => picture ?? []);
+/** Returns what an exercise prints below its heading, apart from the instructor's own text. */
+export function exerciseBlocks(
+  sheet: Worksheet,
+  index: number,
+  style: SheetStyle,
+  inText = style.naming,
+): readonly SheetBlock[] {
+  const exercise = itemAt(sheet.exercises, index);
+  const copy = { isSolved: style.isSolved, names: namesInDiagrams(sheet, style) };
+  const tasks = style.answers === 'paper' ? exercise.onPaper?.(copy) : undefined;
+  if (tasks === undefined) {
+    return withFileApart(blockOf(exercise, index + 1, sheet, style, inText), exercise);
+  }
+
+  const parts = tasks.filter(({ credit }) => credit !== undefined);
+  const { points } = itemAt(sheet.list.tasks, index);
+  return tasks.map((task) => {
+    const block = paperBlock(task, sheet, style, inText);
+    const position = parts.length > 1 ? parts.indexOf(task) : -1;
+    if (position < 0) return block;
+    const share = itemAt(pointsOfParts(points, parts.length), position);
+    return { ...block, part: { letter: 'abcdefgh'.charAt(position), points: share } };
+  });
+}
+
+/** Returns the example that explains the diagrams in these blocks, if they need one. */
+export function exampleBlock(
+  sheet: Worksheet,
+  style: SheetStyle,
+  blocks: readonly SheetBlock[],
+): SheetBlock | undefined {
+  const { texts, list } = sheet;
+  if (style.answers !== 'paper' || !coversSubject(list.tasks, 'chain')) return undefined;
+
+  const pictures = blocks.flatMap(({ picture }) => picture ?? []);
   const hasSpare = pictures.flatMap(cellsIn).some(({ name }) => name === texts.paper.spare);
-  return [[{ ...EMPTY_BLOCK, picture: readingExample(texts, names, { hasSpare }) }], ...exercises];
+  const names = namesInDiagrams(sheet, style);
+  return { ...EMPTY_BLOCK, picture: readingExample(texts, names, { hasSpare }) };
 }
 
 /** A part's solution may fill pages, so its file need not share one with the end of its figure. */
@@ -129,11 +169,11 @@ function withFileApart(block: SheetBlock, { solutionPicture }: Exercise): readon
   ];
 }
 
-/** A task's number and title, and its size if the preface does not give it. */
-function headingOf({ list, exercises, texts }: Worksheet, index: number): string {
+/** A task's title, and its size if the preface does not give it. */
+export function titleOf({ list, exercises, texts }: Worksheet, index: number): string {
   const model = hasSeveralSizes(list.tasks) && describedModel(list.tasks[index]!);
   const size = model ? ` (${texts.head.size(model)})` : '';
-  return `${index + 1}. ${exercises[index]!.title}${size}`;
+  return `${exercises[index]!.title}${size}`;
 }
 
 /** Puts the instructor's text before the generated words. */
@@ -145,7 +185,8 @@ export function withOwnText({ text = '' }: SheetTask, generated: Prose): Prose {
 
 /** Returns the block for one subtask of an exercise's paper version. */
 function paperBlock(
-  { task, picture, room = 0, key = [], solution }: PaperTask,
+  { task, picture, room = 0, key = [], credit, solution }: PaperTask,
+  { texts }: Worksheet,
   { isSolved }: SheetStyle,
   inText: Names | undefined,
 ): SheetBlock {
@@ -155,8 +196,18 @@ function paperBlock(
     picture,
     // Only the key has marks, and only outside the cells for answers.
     needsLegend: isSolved && solution === undefined,
-    ...(isSolved ? { words: linesOf(key, inText) } : { room }),
+    ...(isSolved ? { words: linesOf([...key, markingOf(credit, texts)], inText) } : { room }),
   };
+}
+
+/** The key's line on what earns the points. It is empty if there is no such rule. */
+function markingOf(credit: Wording | undefined, { paper }: SheetTexts): Wording {
+  return (names) => (credit === undefined ? '' : `${paper.creditLabel} ${worded(credit, names)}`);
+}
+
+/** Returns the rule for an exercise that is printed whole, and answered on its lines. */
+function creditForLines({ questions }: Exercise, { paper }: SheetTexts): Wording {
+  return questions.length > 1 ? paper.credit.lines : paper.credit.whole;
 }
 
 function linesOf(lines: readonly Wording[], names: Names | undefined): readonly Prose[] {
@@ -180,7 +231,9 @@ function blockOf(
   const hasAnswerLines = style.answers === 'paper' || !hasForm(exercise, sheet);
   const hasFile = !hasAnswerLines && (!isSolved || isSolutionPrinted(exercise));
   const solution =
-    style.answers === 'paper' ? (exercise.answer ?? '') : solutionOf(exercise, sheet);
+    style.answers === 'paper'
+      ? [exercise.answer ?? '', markingOf(creditForLines(exercise, sheet.texts), sheet.texts)]
+      : [solutionOf(exercise, sheet)];
   const picture = pictureOf(exercise, sheet, style);
 
   return {
@@ -190,7 +243,7 @@ function blockOf(
     table: tableOf(exercise),
     lines: hasAnswerLines ? questionLines(exercise, sheet, style).map(named) : [],
     room: isSolved || picture?.kind === 'chain-table' ? 0 : (exercise.room ?? 1),
-    words: linesOf([isSolved ? solution : request], inText),
+    words: linesOf(isSolved ? solution : [request], inText),
     file: hasFile ? answerForm(exercise, number, sheet, style) : undefined,
     command: hasFile && !isSolved ? commandOf(sheet, number - 1) : [],
   };

@@ -35,11 +35,11 @@ const UNLIMITED = 100_000;
  * The scale for all figures of a worksheet. Each row takes as many diagrams as are legible, and the
  * scale then makes the widest row fill the text width.
  */
-export function commonScale(pictures: readonly SheetPicture[]): number {
+export function commonScale(pictures: readonly SheetPicture[], textWidth = TEXT_WIDTH): number {
   const scales = pictures.map((picture) => {
     if (picture.kind === 'chain-table') return CELL_SCALE;
-    const uncut = fillingScale(picture, UNLIMITED);
-    return uncut >= MIN_SCALE && uncut < 1 ? uncut : fillingScale(picture, TEXT_WIDTH);
+    const uncut = textWidth / naturalWidth(picture, UNLIMITED);
+    return uncut >= MIN_SCALE && uncut < 1 ? uncut : textWidth / naturalWidth(picture, textWidth);
   });
   return Math.min(MAX_SCALE, ...scales);
 }
@@ -49,14 +49,14 @@ export function sheetFigure(
   picture: SheetPicture,
   texts: SheetTexts,
   scale: number,
-  hasLegend = true,
+  { hasLegend = true, width = TEXT_WIDTH }: { hasLegend?: boolean; width?: number } = {},
 ): ScaledFigure {
   const description = alternativeText(picture, texts);
   if (picture.kind === 'chain-table') {
-    const options = { width: TEXT_WIDTH, legend: hasLegend && texts.signs };
+    const options = { width, legend: hasLegend && texts.signs };
     return { figure: layOutChain({ ...picture, description }, options), scale: 1 };
   }
-  const natural = layOut({ ...picture, description }, TEXT_WIDTH / scale, texts.signs);
+  const natural = layOut({ ...picture, description }, width / scale, texts.signs);
   return { figure: natural.figure, scale: natural.scale * scale };
 }
 
@@ -71,10 +71,10 @@ export function unpagedSvg(picture: SheetPicture, texts: SheetTexts, theme?: Pic
   return svg(theme === 'mono' ? forCopier(figure) : figure, { scale: MAX_SCALE * scale, theme });
 }
 
-/** The scale at which the diagrams fill the text width, after wrapping them at `width`. */
-function fillingScale(picture: Picture, width: number): number {
+/** The width of the diagrams at scale 1, after wrapping them at `width`. */
+function naturalWidth(picture: Picture, width: number): number {
   const { figure, scale } = layOut({ ...picture, caption: undefined, notes: [] }, width, false);
-  return TEXT_WIDTH / (figure.width * scale + 1);
+  return figure.width * scale + 1;
 }
 
 /** Lays out a run at the full size that its labels need, scaled to the font of the cells. */

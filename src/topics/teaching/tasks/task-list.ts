@@ -1,6 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
 import type { Position } from '../../../support/input/diagnostic.js';
-import type { ExerciseName } from '../exercise-types.js';
+import { type ExerciseName, SHEET_LIMITS } from '../exercise-types.js';
 import type { AlgorithmPart, ChainPart, FeedbackHints } from '../grading/assignment.js';
 import type { LANGUAGES } from '../texts/languages.js';
 import type { GeneratorSettings } from './generator.js';
@@ -90,4 +90,11 @@ export function modelOfTask(task: SheetTask): Model | undefined {
     return task.model;
   }
   return task.part.kind === 'chain' ? (task.part.requirements.model as Model) : undefined;
+}
+
+/** A named part may have any size, because it is printed without diagrams if necessary. */
+export function isTooLarge(task: SheetTask): boolean {
+  if (isNamedPart(task)) return false;
+  const { n = 0, rounds = 0 } = modelOfTask(task) ?? {};
+  return n > SHEET_LIMITS.processes || rounds > SHEET_LIMITS.rounds;
 }

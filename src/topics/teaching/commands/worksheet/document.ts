@@ -3,6 +3,8 @@ import type { Reply } from '../../../../commands/framework/declare/declaration.j
 import type { Files } from '../../../../commands/framework/host/files.js';
 import { render } from '../../../../draw/output/render.js';
 import { characterNotes } from '../../../../draw/output/tex-notes.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
+import { examQuestions } from '../../print/exam.js';
 import { html } from '../../print/html.js';
 import { latex } from '../../print/latex.js';
 import { fenced, markdown } from '../../print/markdown.js';
@@ -12,12 +14,13 @@ import type { SheetStyle } from '../../print/sheet-style.js';
 import { wholeForm } from '../../print/sheet-text.js';
 import type { Worksheet } from '../../worksheet.js';
 
-export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;
+export const FORMATS = ['markdown', 'latex', 'exam', 'html', 'pdf', 'moodle', 'form'] as const;
 export type SheetFormat = (typeof FORMATS)[number];
 
 export const EXTENSIONS = {
   markdown: 'md',
   latex: 'tex',
+  exam: 'tex',
   html: 'html',
   pdf: 'pdf',
   moodle: 'xml',
@@ -26,6 +29,8 @@ export const EXTENSIONS = {
 
 const WRITERS = {
   latex,
+  exam: (sheets: readonly Worksheet[], style: SheetStyle) =>
+    examQuestions(itemAt(sheets, 0), style),
   html,
   moodle,
   form: (sheets: readonly Worksheet[], style: SheetStyle) =>

@@ -1,5 +1,8 @@
+import { extname } from 'node:path';
+import { usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import type { Files } from '../../../../commands/framework/host/files.js';
+import { visible } from '../../../../support/text/escape.js';
 import { fileNames } from '../../class/student.js';
 import type { Worksheet } from '../../worksheet.js';
 import { pathsIn } from '../grade/student-files.js';
@@ -34,12 +37,52 @@ export async function planHandout(
   handout: Handout,
   request: PrintRequest,
 ): Promise<HandoutPlan> {
-  await assertKeysApart(files, request, handout.recipients);
+  const isExam = request.format === 'exam';
+  const documents = isExam
+    ? examDocuments(handout, request)
+    : await planDocuments(files, handout, request);
+  // Each file for the exam class has the key too.
+  const keyRequests = documents.map(({ output }) => ({ ...request, output, isSolved: true }));
+  for (const written of isExam ? keyRequests : [request]) {
+    await assertKeysApart(files, written, handout.recipients);
+  }
+
+  const notes = notesOn(handout.source.list, handout.variants, request);
   return {
-    documents: await planDocuments(files, handout, request),
-    notes: notesOn(handout.source.list, handout.variants, request),
+    documents,
+    notes: isExam ? [...notes, secrecyNote(documents)] : notes,
     saving: planSaving(handout, request, shell),
   };
+}
+
+/**
+ * One document for each variant, because the instructor's exam includes only one of them.
+ * @throws CommandError if there are several, and they have no name
+ */
+function examDocuments(
+  { variants: { sheets } }: Handout,
+  { output }: PrintRequest,
+): readonly PlannedDocument[] {
+  if (sheets.length === 1) return [{ output, sheets }];
+  if (output === '-') {
+    throw usageError(
+      'the format exam needs a file for each variant',
+      'add -o q.tex, which writes q-1.tex, q-2.tex and so on',
+    );
+  }
+
+  const extension = extname(output);
+  const stem = output.slice(0, output.length - extension.length);
+  return sheets.map((sheet, i) => ({ output: `${stem}-${i + 1}${extension}`, sheets: [sheet] }));
+}
+
+function secrecyNote(documents: readonly PlannedDocument[]): string {
+  const [first, ...others] = documents.map(({ output }) =>
+    output === '-' ? 'the output' : visible(output),
+  );
+  const subject = others.length > 0 ? `${first} to ${others.at(-1)}` : first;
+  const contain = others.length > 0 ? 'they contain' : 'it contains';
+  return `Keep ${subject} secret, because ${contain} the key for the class option "answers".`;
 }
 
 /** One document with all worksheets, and one for each of them with `--split`. */

@@ -1,7 +1,8 @@
 import { CommandError, usageError } from '../../../../commands/framework/command-error.js';
 import { diagnosticOf } from '../../../../support/input/diagnostic.js';
+import { count } from '../../../../support/text/count.js';
 import { SHEET_LIMITS } from '../../exercise-types.js';
-import { isNamedPart, modelOfTask, type SheetTask } from '../../tasks/task-list.js';
+import { isTooLarge, type TaskList } from '../../tasks/task-list.js';
 import { whyTextNeeded } from '../../tasks/why-text-needed.js';
 import type { PrintRequest } from './request.js';
 import type { SheetHome, SheetSource } from './source.js';
@@ -13,6 +14,10 @@ export function assertPrintable({ list, home }: SheetSource, { format }: PrintRe
       `the format ${format} cannot be answered on paper`,
       'remove --answers paper, or use pdf, html, latex or markdown',
     );
+  }
+
+  if (format === 'exam') {
+    assertFitsExam(list);
   }
 
   if (list.tasks.some(isTooLarge)) {
@@ -33,14 +38,25 @@ export function assertPrintable({ list, home }: SheetSource, { format }: PrintRe
   }
 }
 
+/** @throws CommandError */
+function assertFitsExam({ layout, tasks }: TaskList): void {
+  if (layout.answers !== 'paper') {
+    throw usageError(
+      'the format exam is answered on paper, but this assignment is for answers in files',
+      'create a new assignment for the exam, or add --answers paper to print the same exercises',
+    );
+  }
+
+  const uncountable = tasks.find(({ points }) => !Number.isInteger(2 * points));
+  if (uncountable) {
+    throw usageError(
+      `the exam class cannot count ${count(uncountable.points, 'point')}`,
+      'give each exercise whole or half points',
+    );
+  }
+}
+
 function pathOf(home: SheetHome): string | undefined {
   if (home.kind === 'draft') return home.target.path;
   return home.kind === 'file' ? home.path : undefined;
-}
-
-/** A named part may have any size, because it is printed without diagrams if necessary. */
-function isTooLarge(task: SheetTask): boolean {
-  if (isNamedPart(task)) return false;
-  const { n = 0, rounds = 0 } = modelOfTask(task) ?? {};
-  return n > SHEET_LIMITS.processes || rounds > SHEET_LIMITS.rounds;
 }

@@ -7,9 +7,12 @@ import { usageError } from '../../../../commands/framework/command-error.js';
 import { randomSeed } from '../../../../commands/options/random.js';
 import { shellWord, type UserShell } from '../../../../support/text/shell.js';
 import { LATEST_EDITION } from '../../editions.js';
+import { giveaways } from '../../giveaways.js';
 import type { SavedSheet } from '../../tasks/saved-sheet.js';
-import { isGenerated, type TaskList } from '../../tasks/task-list.js';
+import { isGenerated, isTooLarge, type TaskList } from '../../tasks/task-list.js';
+import { worksheet } from '../../worksheet.js';
 import type { AssignmentOptions } from '../sheet-options.js';
+import { typedTaskList } from '../task-sources.js';
 import type { PrintRequest } from './request.js';
 
 /** Whether these options give the same exercises in every folder. */
@@ -46,13 +49,38 @@ export function assertUnambiguous(
  * @param earlier the settings of an earlier run with the same output, whose secrets are kept
  */
 export function withSecrets(options: AssignmentOptions, earlier?: SavedSheet): AssignmentOptions {
-  const { seed, salt } = earlier ?? { seed: randomSeed(), salt: randomSalt() };
-  return {
+  const withSeed = ({ seed, salt }: Pick<SavedSheet, 'seed' | 'salt'>): AssignmentOptions => ({
     ...options,
     seed,
     salt: options.salt ?? salt,
     edition: options.edition ?? LATEST_EDITION,
-  };
+  });
+  if (earlier) {
+    return withSeed(earlier);
+  }
+
+  for (let tries = 1; ; tries++) {
+    const candidate = withSeed({ seed: randomSeed(), salt: randomSalt() });
+    if (tries === MAX_SEEDS || !showsDetourAnswer(typedTaskList(candidate))) {
+      return candidate;
+    }
+  }
+}
+
+/** Maximum number of seeds that are tried for a new worksheet. */
+const MAX_SEEDS = 50;
+
+/**
+ * Whether another exercise on the first worksheet shows the answer to a detour, up to renaming. The
+ * generators cannot avoid that, because saved assignments must keep their exercises.
+ */
+function showsDetourAnswer(list: TaskList): boolean {
+  const hasDetour = list.tasks.some((task) => isGenerated(task) && task.type === 'detour');
+  if (!hasDetour || list.tasks.some(isTooLarge)) {
+    return false;
+  }
+  const sheet = worksheet(list);
+  return 'exercises' in sheet && giveaways(sheet.exercises).some(({ isRenamed }) => isRenamed);
 }
 
 function randomSalt(): string {

@@ -1,4 +1,5 @@
 import { basename, extname, resolve, sep } from 'node:path';
+import { usageError } from '../../../../commands/framework/command-error.js';
 import type { Context } from '../../../../commands/framework/host/context.js';
 import type { Files } from '../../../../commands/framework/host/files.js';
 import { isRegularOrMissing } from '../../../../commands/framework/output/regular-files.js';
@@ -55,13 +56,17 @@ export async function sourceFromFile(
 
 /**
  * Builds the tasks that the options describe.
+ * @param typed those of the `given` options that are not defaults
  * @throws CommandError
  */
 export async function sourceFromOptions(
   { files, isScenario }: Context,
-  options: AssignmentOptions,
+  given: AssignmentOptions,
+  typed: Partial<AssignmentOptions>,
   request: PrintRequest,
 ): Promise<SheetSource> {
+  const impliesPaper = request.format === 'exam' && typed.answers === undefined;
+  const options: AssignmentOptions = impliesPaper ? { ...given, answers: 'paper' } : given;
   assertUnambiguous(options, request);
   await assertWritable(files, request);
 
@@ -77,6 +82,13 @@ export async function sourceFromOptions(
 
   const path = `${stem}.assignment.json`;
   const { list, draft } = await draftAssignment(files, options, path, savedRosterPath);
+  const earlier = draft.earlier?.fields.worksheet;
+  if (impliesPaper && earlier && earlier.answers !== 'paper') {
+    throw usageError(
+      `the format exam is answered on paper, but ${path} is for answers in files`,
+      'choose another name for the output',
+    );
+  }
   return { list, home: { kind: 'draft', ...draft }, savedRosterPath };
 }
 

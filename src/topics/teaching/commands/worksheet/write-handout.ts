@@ -6,7 +6,7 @@ import type { Facts } from '../../../../report/answer.js';
 import type { SheetStyle } from '../../print/sheet-style.js';
 import type { TaskList } from '../../tasks/task-list.js';
 import { exerciseKeys } from '../../worksheet.js';
-import { documentOf, latexNotes } from './document.js';
+import { documentOf, EXTENSIONS, latexNotes } from './document.js';
 import type { Handout } from './handout.js';
 import type { HandoutPlan } from './plan.js';
 import type { PrintRequest } from './request.js';
@@ -32,7 +32,7 @@ export async function writeHandout(
   const documents = await renderDocuments(context.files, handout, plan, request);
   await printNotes(context, [
     ...plan.notes,
-    ...(request.format === 'latex' ? latexNotes(documents) : []),
+    ...(EXTENSIONS[request.format] === 'tex' ? latexNotes(documents) : []),
     ...savedNotes,
   ]);
 
