@@ -16,7 +16,7 @@ export interface Table {
   readonly lead: readonly string[];
   /** The sizes of a question or key. They remain if a caption replaces the lead. */
   readonly sizes?: string | undefined;
-  /** Says what a cell is. It follows the lead's first paragraph, or is on the first row's slide. */
+  /** Says what a cell is. It follows the lead's first paragraph. */
   readonly cellNote?: string | undefined;
   /** What students put into the blanks. It is the first paragraph. */
   readonly task?: string | undefined;
@@ -45,6 +45,8 @@ export interface ChainTable extends Table {
   readonly question?: KeyAdditions | undefined;
   /** Set if the only row is a detour, which is laid out as a way out and a way back. */
   readonly detour?: DetourCaptions | undefined;
+  /** Whether the only row has the members of a family, which one slide defines. */
+  readonly isFamily?: boolean;
   /** The same chain for slides, with a row for each link. */
   readonly scenes?: (() => ChainTable) | undefined;
   /** In a table for slides, the rows that show the whole chain before the last row. */

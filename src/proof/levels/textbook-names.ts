@@ -25,6 +25,7 @@ export function flippedName(names: Names, original = 'like α_j^i'): string {
   return `β_j^i is ${original}, but ${senderName(names)} has input ${valueName(names, 1)}.`;
 }
 
-function senderName({ first, processes }: Names): string {
+/** Returns what the figure calls p_i, whose messages are lost in α_j^i. */
+export function senderName({ first, processes }: Names): string {
   return processes ? 'process i+1' : first ? `p_{i+${first}}` : 'p_i';
 }

@@ -102,11 +102,11 @@ async function slidesOf(line: string): Promise<readonly string[]> {
 }
 
 slowTest.each(['-n 4 -f 2', '-n 4 -f 2 --failures send-omission'])(
-  'the deck for %s mentions boxes only on a slide that has some',
+  'the deck for %s says what a box is before its first step',
   async (line) => {
     const slides = await slidesOf(line);
-    const first = slides.findIndex((slide) => /\bbox\b/.test(slide));
-    expect(slides[first]).toMatch(/Step 1/);
+    const firstStep = slides.findIndex((slide) => slide.includes('Step 1'));
+    expect(slides.slice(0, firstStep).join()).toMatch(/\bbox\b.*% sv caption/);
   },
 );
 

@@ -49,7 +49,11 @@ async function measured(line: string) {
 
 /** A process's line, an edge or a tree's node. */
 const DRAWING = /% sv (?:process line|process muted line|edge line|lemma box)/;
+/** Something that neither a sentence nor a legend has. */
+const DIAGRAM_PART = /% sv (?:process|edge|lemma|link|value text)/;
 const LABEL = /\\sameviewtext\(.*% sv (?!note|caption)/;
+
+const ROW_HEADING = /Step \d.*% sv name/;
 
 const TEXT_NODE = /\\node\[sv (?!relation).*?scale=([\d.]+)\] .*?\{.+\};/g;
 const SLIDE_TEXT = /\\sameviewtext\(.*?\).\{([\d.]+)\}\{.+\}% sv (?!relation)/g;
@@ -88,6 +92,18 @@ test.each(Object.values(COMMANDS).flat())(
   },
 );
 
+const { outline: _lists, ...WITH_DIAGRAMS } = COMMANDS;
+
+test.each([...Object.values(WITH_DIAGRAMS).flat(), 'draw -n 4 -f 2 --detour --blank-witnesses'])(
+  '%s has no overlay with only words',
+  async (line) => {
+    const { stdout } = await sameview(`${line} --format beamer`);
+    const pictures = stdout.split('\\resizebox{\\linewidth}').slice(1);
+    expect(pictures).not.toHaveLength(0);
+    expect(pictures.findIndex((picture) => !DIAGRAM_PART.test(picture))).toBe(-1);
+  },
+);
+
 test.each([
   [4, 2],
   [5, 2],
@@ -100,8 +116,12 @@ test.each([
     expect(smallest).toBeGreaterThanOrEqual(7);
     expect(pictures.reduce((sum, it) => sum + it.height, 0)).toBeLessThanOrEqual(598);
     const { stdout } = await sameview(`draw -n ${n} -f ${f} --format beamer`);
-    for (const show of stdout.split('\\else % 16:9'))
-      expect(show.split('\\only<').filter((it) => DRAWING.test(it))).toHaveLength(2 * f);
+    for (const show of stdout.split('\\else % 16:9')) {
+      const slides = show.split('\\only<');
+      const first = slides.findIndex((it) => ROW_HEADING.test(it));
+      const last = slides.findLastIndex((it) => ROW_HEADING.test(it));
+      expect(slides.slice(first, last + 1)).toHaveLength(2 * f);
+    }
   },
 );
 

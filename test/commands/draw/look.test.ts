@@ -129,7 +129,7 @@ async function slidesOf(line: string) {
 
 test('the slides of a chain have the assumption, each reason, and the contradiction', async () => {
   const slides = await slidesOf('-n 3 -f 1');
-  expect(slides[0]).toMatch(/^Suppose that/);
+  expect(slides[0]).toContain('Suppose that');
   expect(slides.filter((it) => /Link \d.*has the same view in both/.test(it))).toHaveLength(15);
   expect(slides.at(-1)).toMatch(/contradiction.*so no algorithm/);
 });
@@ -140,7 +140,8 @@ slowTest.each([
   '-n 5 -f 3',
   'examples/slides/two-crashes.chain --levels',
 ])('no slide of %s is a wall of text', async (line) => {
-  for (const slide of await slidesOf(line)) expect(slide.split(' ').length, slide).toBeLessThan(90);
+  // The words include the titles and decisions in a slide's diagram.
+  for (const slide of await slidesOf(line)) expect(slide.split(' ').length, slide).toBeLessThan(95);
 });
 
 test.each([

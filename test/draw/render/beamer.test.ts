@@ -17,6 +17,13 @@ test('a short slide show is one frame', () => {
   expect(show(5).match(/\\begin\{frame\}/g)).toHaveLength(1);
 });
 
+test('an article leaves out what a growing picture no longer has at its end', () => {
+  const series = [figure('early', 1), { ...figure('late', 1), buildsOnPrevious: true }];
+  const layers = beamer('Log', () => series).split('\\only<');
+  expect(layers.find((layer) => layer.includes('early'))).toContain('|article:0>');
+  expect(layers.find((layer) => layer.includes('late'))).not.toContain('article:0');
+});
+
 slowTest('a long slide show is split into small frames that keep every overlay in order', () => {
   const frames = show(40).split('\\begin{frame}').slice(1);
   const steps = new Set(frames.join().match(/step \d+/g));

@@ -1,7 +1,9 @@
+import type { NamePattern } from '../../../model/notation/pattern.js';
 import { brokenLink } from '../../../report/figure-content/chain-links.js';
 import { composeExcerpt } from '../../../report/figure-content/compose-excerpt.js';
 import { excerptFacts } from '../../../report/figure-content/facts.js';
-import { hasBlankExecutions } from '../../../report/figure-content/hidden-parts.js';
+import { hasBlankExecutions, hasBlanks } from '../../../report/figure-content/hidden-parts.js';
+import { familyTable } from '../../../report/figure-content/table/family-table.js';
 import { MAX_QUESTION_EXECUTIONS } from '../../../report/figure-content/table/question-table.js';
 import { endsTable } from '../../../report/figure-content/table/small-tables.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
@@ -26,7 +28,10 @@ export async function composeTable(
   const blankIndices = blanks && blankIndicesIn(shown, blanks, subject.first);
   const showsNotation = selection !== undefined && arrangement !== 'strip';
   const options = { ...style, blankIndices, showsNotation };
-  const work = composeExcerpt(shown, arrangement, options);
+  const family = familyToDefine(subject, request);
+  const work = family
+    ? familyTable(shown, family, options)
+    : composeExcerpt(shown, arrangement, options);
   const task = { doing: 'drawn', unit: 'executions', total: shown.steps.length };
 
   return {
@@ -34,6 +39,15 @@ export async function composeTable(
     facts: () => excerptFacts(selected, {}),
     notesBefore: [...notesBefore, ...notesOnSmallBlanks(shown, request)],
   };
+}
+
+/** A family's slide is its definition, unless it is an exercise. */
+function familyToDefine(
+  subject: ExcerptSubject,
+  { format, style }: DrawRequest,
+): NamePattern | undefined {
+  const isDefinition = format === 'beamer' && !hasBlanks(style) && !style.blank;
+  return isDefinition && subject.kind === 'list' ? subject.family : undefined;
 }
 
 function notesOnSmallBlanks({ steps }: Excerpt, { style, format }: DrawRequest): readonly string[] {

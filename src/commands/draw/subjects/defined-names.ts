@@ -10,7 +10,7 @@ import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { membersOf, onlyMember, readForNames } from '../../proof/file-names.js';
 import { findProof } from '../../proof/find-proof.js';
 import type { ProofRequest } from '../request.js';
-import type { ListSubject } from './subject.js';
+import { familyIn, type ListSubject } from './subject.js';
 
 /**
  * Finds the executions that the operands after a chain file stand for in that file. Each is a name,
@@ -47,7 +47,7 @@ export async function readDefinedNames(
 
   const isList = rows.every((row) => row.length === 1);
   const excerpt = { model, steps, definitions, hasLabels: true, isList } as const;
-  return { kind: 'list', model, first, excerpt };
+  return { kind: 'list', model, first, excerpt, family: familyIn(names, excerpt) };
 }
 
 /** An execution in an operand, and the witness of the link that leads to it, as it was typed. */

@@ -1,4 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
+import { nameIn } from '../../../model/notation/parse.js';
+import type { NamePattern } from '../../../model/notation/pattern.js';
 import type { CheckedChain } from '../../../proof/check/checked-chain.js';
 import type { ProofStatus } from '../../../report/chain/status.js';
 import type { LevelsOptions } from '../../../report/figure-content/table/levels-picture.js';
@@ -28,6 +30,8 @@ export interface Numbered {
 export interface ListSubject extends Numbered {
   readonly kind: 'list';
   readonly excerpt: Excerpt;
+  /** The name with variables, such as α_j^1, if the executions are exactly its members. */
+  readonly family?: NamePattern | undefined;
   readonly status?: undefined;
 }
 
@@ -73,6 +77,12 @@ export interface Annotations
   > {
   /** The file's statements, if a figure should show them instead of the chain's levels. */
   readonly statements?: DrawnStatements | undefined;
+}
+
+/** Returns the family that these operands name, if they are one name for several executions. */
+export function familyIn(operands: readonly string[], { steps }: Excerpt): NamePattern | undefined {
+  const [name, another] = operands;
+  return name !== undefined && another === undefined && steps.length > 1 ? nameIn(name) : undefined;
 }
 
 /** Counts the links between the selected executions. */

@@ -17,7 +17,7 @@ import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { asChainOptions, impliedProcesses, modelOf } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
 import type { DrawRequest, ProofRequest } from '../request.js';
-import type { ListSubject } from './subject.js';
+import { familyIn, type ListSubject } from './subject.js';
 
 /**
  * Finds the executions that have the textbook's names, such as α_1^2 or the family α_j^2.
@@ -54,7 +54,8 @@ export function readTextbookNames(
     }
     return { index: BigInt(i), execution: resolved.execution, witness: undefined, name };
   });
-  return { kind: 'list', model, first: input.first, excerpt: { model, steps, isList: true } };
+  const excerpt = { model, steps, isList: true } as const;
+  return { kind: 'list', model, first: input.first, excerpt, family: familyIn(operands, excerpt) };
 }
 
 /**

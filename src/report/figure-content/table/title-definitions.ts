@@ -53,7 +53,7 @@ export function isDefinedName(title: string, { definitions }: NameScope): boolea
  * Returns the equations that define the author's names among these titles. They leave out their
  * conditions, so a name that is defined by cases is equated with its execution instead.
  */
-function equationsFor(
+export function equationsFor(
   titled: readonly (Pick<PlannedStep, 'execution'> & { readonly title: string })[],
   scope: NameScope,
 ): readonly string[] {

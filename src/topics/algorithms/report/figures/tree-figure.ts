@@ -49,7 +49,8 @@ export function treeSlides(tree: ConfigurationTree, room: Room): readonly Figure
   const slides = shown.map((it) => figureOf(bare, it));
   const captioned = figureOf(tree, shown.at(-1)!);
   if (tree.caption === '' || fits(captioned)) return slides.with(-1, captioned);
-  return [...slides, { ...captioned, ...textBlock(tree.caption, room.width, 13, 'caption') }];
+  const lowest = pruned.map((_, first) => figureOf(tree, pruned.slice(first)));
+  return [...slides, lowest.find(fits) ?? figureOf(tree, pruned.slice(-1))];
 }
 
 /** The tree without the initial configurations that it does not follow. */

@@ -1,9 +1,11 @@
 import { flowedRows, padded, stack, textBlock } from '../../../../draw/layout/arrange.js';
 import type { Block, Figure, Item, Room } from '../../../../draw/layout/figure.js';
 import { box, group, line, text } from '../../../../draw/layout/items.js';
+import { pagedWords } from '../../../../draw/layout/paged-words.js';
 import { asRows } from '../../../../draw/layout/pages.js';
 import { arrow, bar, contradiction, cross } from '../../../../draw/layout/symbols.js';
 import { measure } from '../../../../draw/model/label.js';
+import { itemAt } from '../../../../support/collections/item-at.js';
 import { describePhases, PHASE_KEYS, type PhaseDiagram } from './phase-diagram.js';
 import { PhaseGrid, type PhaseSpacing } from './phase-grid.js';
 import { ballotRole, phasePanel, splitColumns } from './phase-panels.js';
@@ -36,7 +38,8 @@ export function phaseFigure(diagram: PhaseDiagram, { width, legend }: PhaseOptio
 
 /**
  * Slides that add one column at a time. A diagram that is too wide continues on a fresh slide. The
- * legend and the caption go below the diagram if there is room, and otherwise on a last slide.
+ * legend and the caption go below the diagram if there is room, and otherwise follow in parts
+ * below the finished diagram.
  */
 export function phaseSlides(diagram: PhaseDiagram, room: Room, legend: boolean): readonly Figure[] {
   const grid = new PhaseGrid(diagram, SLIDE_SPACING);
@@ -56,10 +59,20 @@ export function phaseSlides(diagram: PhaseDiagram, room: Room, legend: boolean):
     Array.from({ length: Math.max(1, columns.end - columns.first) }, (_, i) => {
       const panel = phasePanel(grid, columns, columns.first + i + 1);
       const items = [group(panel.items, { x: 0, y: height - panel.height })];
-      return slide([{ width: Math.max(width, panel.width), height, items }, ...below]);
+      return { width: Math.max(width, panel.width), height, items };
     }),
   );
-  return below.length < all.length ? [...steps, slide(all.slice(below.length))] : steps;
+  const slides = steps.map((step) => slide([step, ...below]));
+  if (below.length === all.length) {
+    return slides;
+  }
+
+  const free = SLIDE_FACTOR * room.height - slide([empty]).height - SLIDE_GAP;
+  const keys = remarks({ ...diagram, caption: undefined }, width, legend).slice(below.length);
+  const words = pagedWords(diagram.caption ?? '', free, (part) =>
+    textBlock(part, width, FONT, 'caption'),
+  );
+  return [...slides, ...[...keys, ...words].map((part) => slide([itemAt(steps, -1), part]))];
 }
 
 /** A figure this much larger than a slide still has 8-point text once it is scaled to fit. */
