@@ -163,8 +163,8 @@ test('a figure is light by default, and can be dark or follow the system', async
     await page.setContent(svg(layOutPicture(PICTURES.strip), { theme }));
     return page.evaluate(() => {
       const styleOf = (selector: string) => getComputedStyle(document.querySelector(selector)!);
-      const { fill } = styleOf('rect.paper');
-      return [fill, styleOf('path.process').stroke, styleOf('text.name').fill];
+      const { fill } = styleOf('rect.sv-paper');
+      return [fill, styleOf('path.sv-process').stroke, styleOf('text.sv-name').fill];
     });
   };
   const [light, dark] = [await coloursIn('light', 'auto'), await coloursIn('dark', 'auto')];

@@ -83,7 +83,7 @@ law([anyName], { numRuns: draws(100) })(
     const known = /^(svg|title|desc|style|defs|g|use|rect|path|circle|text|tspan)$/;
     expect(all.filter((element) => !known.test(element.name))).toEqual([]);
     const drawn = all
-      .filter((element) => element.attributes['class'] === 'sv name')
+      .filter((element) => element.attributes['class'] === 'sv-name')
       .map((element) => element.text);
     const parts = labelParts(name).map((part) =>
       part.kind === 'plain' ? part.text : part.base + part.below + part.above,

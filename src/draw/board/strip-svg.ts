@@ -47,7 +47,7 @@ export function stripPoster(strip: ChainStrip, title: string): string {
     'svg',
     { xmlns: 'http://www.w3.org/2000/svg', ...size, ...font },
     tag('rect', { ...size, fill: colour('paper', 'light') }),
-    tag('g', { 'font-weight': 'bold' }, caption('name', [20 + LEFT, 28], title)),
+    tag('g', { 'font-weight': 'bold' }, caption('poster-title', [20 + LEFT, 28], title)),
     tag('g', { transform: 'translate(20 54)' }, ...shapes(strip, 960, 40, 'light')),
     caption('quiet', [20 + LEFT, size.height - 44], CONTRADICTION),
     caption('quiet', [20 + LEFT, size.height - 20], STRIP_KEY),

@@ -186,6 +186,16 @@ function textColour({ role, emphasis }: TextItem): ColourName {
 
 /** The name of an item's style. In a figure, items of the same kind and name look the same. */
 export function lookName(item: SimpleItem): string {
-  const shape = item.kind === 'cross' ? ' cross' : item.kind === 'line' && item.head ? ' head' : '';
-  return `sv ${item.role}${item.emphasis === 'plain' ? '' : ` ${item.emphasis}`}${shape}`;
+  return `sv ${lookWords(item).join(' ')}`;
+}
+
+/** The words that tell an item's style from others: its role, and any emphasis or special shape. */
+export function lookWords(item: SimpleItem): readonly string[] {
+  const words: string[] = item.emphasis === 'plain' ? [item.role] : [item.role, item.emphasis];
+  if (item.kind === 'cross') {
+    words.push('cross');
+  } else if (item.kind === 'line' && item.head) {
+    words.push('head');
+  }
+  return words;
 }

@@ -1,6 +1,6 @@
 /*
  * An SVG that is pasted into an HTML page is part of that document. It inherits the page's text
- * styles, and any rule of the page beats its attributes, such as one for `text` or for `.label`.
+ * styles, and any rule of the page beats its attributes, such as one for `text` or for `*`.
  */
 
 /** The class of a figure's root element. */
@@ -28,7 +28,7 @@ const INHERITED = [
   'dominant-baseline',
 ];
 
-/** Other properties that pages set for common class names. Only the root's are up to the page. */
+/** Other properties that pages set for SVG elements. Only the root's are up to the page. */
 const NOT_INHERITED = ['display', 'opacity', 'filter', 'text-decoration'];
 
 /** The elements of a figure. In a copy made by `<use>`, the shared group is the root. */

@@ -1,5 +1,5 @@
 import type { Figure, SimpleItem } from '../layout/figure.js';
-import { COLOURS, type ColourName, lookName, lookOf } from '../layout/looks.js';
+import { COLOURS, type ColourName, lookOf, lookWords } from '../layout/looks.js';
 import { decimal } from '../layout/plane.js';
 import { OVER_CLASSES } from './svg-isolation.js';
 
@@ -26,8 +26,10 @@ export function paletteFor<Chosen extends Palette>(
  */
 export function styleAttributes(item: SimpleItem, stroke: number, palette: Palette): string {
   const { pen, fill, width = 1, dash, isBold } = lookOf(item);
+  // Without the prefix, a page's rules for names such as `.value` would apply to the figure.
+  const classes = lookWords(item).map((word) => `sv-${word}`);
   return Object.entries({
-    class: palette === 'auto' ? `${lookName(item)} ${AUTO_CLASS}` : lookName(item),
+    class: [...classes, ...(palette === 'auto' ? [AUTO_CLASS] : [])].join(' '),
     fill: fill ? colour(fill, palette) : 'none',
     stroke: pen && colour(pen, palette),
     'stroke-width': pen && decimal(width * stroke),

@@ -8,7 +8,7 @@ describe('the page of a run', () => {
   test('shows a domino effect one rollback at a time', async () => {
     const visit = await chromium.explore('scenarios/recovery/recover-domino/domino.run');
     expect(await visit.title()).toBe('What happened');
-    expect(await visit.count('.drawing .crash')).toBe(0);
+    expect(await visit.count('.drawing .sv-crash')).toBe(0);
     await visit.press('End');
     expect(await visit.title()).toMatch(/this is the recovery line$/);
     expect(await visit.text('.board-legend')).toContain('recovery line');
@@ -25,7 +25,7 @@ describe('the page of a run', () => {
     expect(await visit.violations()).toEqual([]);
     await visit.press('Home', 'ArrowRight');
     expect(await visit.title()).toBe('p1 crashes');
-    expect(await visit.count('.drawing .crash')).toBeGreaterThan(0);
+    expect(await visit.count('.drawing .sv-crash')).toBeGreaterThan(0);
     await visit.press('ArrowRight');
     expect(await visit.title()).toMatch(/because it crashed$/);
   });
@@ -39,7 +39,7 @@ describe('the page of a run', () => {
       const seen = await page.evaluate(async () => {
         const found = new Set<string>();
         const look = (): void => {
-          const paths = [...document.querySelectorAll('path.cut')];
+          const paths = [...document.querySelectorAll('path.sv-cut')];
           found.add(paths.map((path) => path.getAttribute('d')).join());
         };
         look();
@@ -106,7 +106,8 @@ describe('the page of a run', () => {
 test('the reader can step through the Byzantine impossibility proof, even on a phone', async () => {
   const address = await chromium.write('explore -n 3 -f 1 --failures lying');
   const visit = await chromium.open(address, { viewport: { width: 360, height: 740 } });
-  const lit = async () => (await visit.page.locator('text.process.lit').allTextContents()).join();
+  const lit = async () =>
+    (await visit.page.locator('text.sv-process.sv-lit').allTextContents()).join();
   for (const correct of ['', 'p1,p2', 'p2,p0', 'p0,p1']) {
     await expect.poll(lit).toBe(correct);
     await visit.press('ArrowRight');

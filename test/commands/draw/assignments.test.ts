@@ -73,7 +73,7 @@ const ASSIGNMENT = '-n 4 -f 1 --strip 0..7 --blank-executions 2,5 --blank-witnes
 test('an assignment has room for a pen, and takes at most half a page', async () => {
   const { stdout } = await sameview(`draw ${ASSIGNMENT} --format svg --width 345pt`);
   const millimetres = (pixels: string | undefined) => (Number(pixels) * 25.4) / 96;
-  const blanks = [...stdout.matchAll(/"sv decide"[^>]* width="(\S+)" height="(\S+)"/g)];
+  const blanks = [...stdout.matchAll(/"sv-decide"[^>]* width="(\S+)" height="(\S+)"/g)];
 
   expect(blanks).toHaveLength(2);
   for (const [, width, height] of blanks) {
@@ -148,7 +148,7 @@ slowTest('a figure does not depend on the executions and witnesses that are blan
 test('an invalid link has a frame, and the caption begins with it', async () => {
   const file = fileOf('broken.chain', 'n=3 f=1\n000\n~p1 000 p0@1-p2\n~p1 000 p0@1');
   const bands = async (line: string) =>
-    (await layoutOf(line)).svg.match(/<rect class="sv marker"/g)?.length ?? 0;
+    (await layoutOf(line)).svg.match(/<rect class="sv-marker"/g)?.length ?? 0;
   expect(await bands(file)).toBe((await bands(`${BY_HAND} --strip 0..2`)) + 1);
   expect(await drawn(file)).toMatch(/^The .*link.* is invalid, because p1 can distinguish/m);
 });

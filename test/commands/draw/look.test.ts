@@ -28,7 +28,7 @@ slowTest.each(['-r 1', '-r 2', '-r 1 --width 345pt', '-r 2 --width 17cm'])(
     const sizes = new Set<string>();
     for (const line of SMALL) {
       const svg = await drawn(`${line} ${options} --format svg`);
-      for (const size of svg.match(/(?<="sv edge"[^>]* )width="\S+ height="\S+/g)!) sizes.add(size);
+      for (const size of svg.match(/(?<="sv-edge"[^>]* )width="\S+ height="\S+/g)!) sizes.add(size);
     }
     expect([...sizes]).toHaveLength(1);
   },

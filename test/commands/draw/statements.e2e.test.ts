@@ -67,7 +67,7 @@ test('only the ≈ whose lemma is missing is a gap, and the figure is called a s
   expect(gaps).toEqual([expect.stringContaining('β_0^1 = α^2: gap')]);
   const { stdout } = await drawn('--levels --format svg', sketch);
   expect(stdout).toContain('This is a sketch');
-  expect(stdout.match(/<rect class="sv lost"/g)).toHaveLength(1);
+  expect(stdout.match(/<rect class="sv-lost"/g)).toHaveLength(1);
 });
 
 test('the levels of a sketch open the part that has the author’s labels', async () => {

@@ -19,15 +19,15 @@ import { anyDiagram, pageDiagrams } from '../any-diagram.js';
 import { OUTLINES, PICTURES } from '../examples.js';
 
 const DRAWN_AS = {
-  input: /<rect class="sv (value|one|two|blank)/,
-  message: / head"/,
-  lost: /"sv lost/,
-  crash: /"sv crash/,
-  changed: / changed/,
-  'reveals the change': /ballot2 head/,
-  'other message': /message muted head/,
-  'same view': /"sv sign lit"/,
-  notices: /<path class="sv sign changed"/,
+  input: /<rect class="sv-(value|one|two|blank)/,
+  message: / sv-head"/,
+  lost: /"sv-lost/,
+  crash: /"sv-crash/,
+  changed: / sv-changed/,
+  'reveals the change': /ballot2 sv-head/,
+  'other message': /message sv-muted sv-head/,
+  'same view': /"sv-sign sv-lit"/,
+  notices: /<path class="sv-sign sv-changed"/,
 };
 
 law([pairs(smallVariant)], { numRuns: draws(100) })(

@@ -194,7 +194,7 @@ slowTest('a run of a thousand steps is drawn in panels, with all of its messages
   const picture = single({ run: { messages, events }, name: 'ping-pong' });
   const figure = layOutPicture(picture);
   expect(figure.width).toBeLessThanOrEqual(900);
-  expect(svg(figure).match(/class="sv message head"|<use/g)?.length).toBeGreaterThanOrEqual(40);
+  expect(svg(figure).match(/class="sv-message sv-head"|<use/g)?.length).toBeGreaterThanOrEqual(40);
   const lines = text(picture).split('\n');
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
   expect(text(picture, { legend: false }).match(/[▼▲]/g)?.length).toBe(500);

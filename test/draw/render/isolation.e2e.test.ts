@@ -85,6 +85,8 @@ const PAGE_CSS = `<style>
   body svg text, tspan { fill: green; font-size: 20px; text-anchor: end }
   path, rect { stroke: blue; stroke-width: 4px }
   .message { display: none }
+  .value { width: 6em }
+  .head { transform: rotate(5deg) }
   .caption, .muted, .name { opacity: 0.3; text-decoration: underline }
 </style>`;
 

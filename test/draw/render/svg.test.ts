@@ -17,7 +17,7 @@ function descendants(element: XmlElement): readonly XmlElement[] {
 function faultOf(element: XmlElement): string | undefined {
   const { name, attributes } = element;
   const paint = attributes['fill'] ?? attributes['stroke'];
-  if (/^(rect|path|circle)$/.test(name) || attributes['class']?.startsWith('sv '))
+  if (/^(rect|path|circle)$/.test(name) || /^sv-(?!layer)/.test(attributes['class'] ?? ''))
     if (!/^(#\w{6}|none)$/.test(paint ?? '')) return `a ${name} has no colour of its own`;
   if (name === 'use' && !attributes['xlink:href']) return 'a use has no xlink:href';
   if (attributes['text-anchor'] && descendants(element).length > 0)

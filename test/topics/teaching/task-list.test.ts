@@ -225,7 +225,7 @@ describe('on paper', () => {
     const expected = Array.from({ length: 20 }, (_, i) => `γ${i + 1}`);
     expect(new Set(names.filter((name) => name.startsWith('γ')))).toEqual(new Set(expected));
     // A line starts with a dashed placeholder for the frame at which the line above ends.
-    expect(page).toContain('<rect class="sv lost"');
+    expect(page).toContain('<rect class="sv-lost"');
     expect(page).toContain('A dashed frame stands for the frame with the same name.');
   });
 

@@ -85,7 +85,7 @@ export class BoardView {
 
   /** Delays the changes in later rounds, so that the difference appears to spread. */
   #delay({ geometry }: BoardLayout): void {
-    const parts = [...this.element.querySelectorAll<SVGGraphicsElement>('.changed')];
+    const parts = [...this.element.querySelectorAll<SVGGraphicsElement>('.sv-changed')];
     const rounds = parts.map((it) => geometry.edges.findLastIndex((x) => x < it.getBBox().x + 9));
     for (const [i, it] of parts.entries())
       it.style.setProperty('--round', `${Math.max(0, rounds[i]!)}`);

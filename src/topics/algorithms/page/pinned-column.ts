@@ -5,7 +5,7 @@ import { h } from '../../../explorer/browser/dom.js';
  * elements, in the board's units. The inputs come after the names.
  */
 const COLUMNS = {
-  names: { selector: 'text.bold', narrowest: 0, after: 42 },
+  names: { selector: 'text.sv-bold', narrowest: 0, after: 42 },
   decisions: { selector: '.decided', narrowest: 56, after: 0 },
 } as const;
 

@@ -103,12 +103,14 @@ describe('the page of a generated chain', () => {
     const { page } = await chromium.explore('-n 4 -f 2 #link=1');
     const widest = (selector: string) =>
       page
-        .locator(`.pair .message${selector}`)
+        .locator(`.pair .sv-message${selector}`)
         .evaluateAll((all) =>
           Math.max(...all.map((it) => Number.parseFloat(getComputedStyle(it).strokeWidth))),
         );
-    await expect.poll(() => widest('.changed')).toBeGreaterThan(0);
-    expect(await widest('.changed')).toBeGreaterThanOrEqual(3 * (await widest(':not(.changed)')));
+    await expect.poll(() => widest('.sv-changed')).toBeGreaterThan(0);
+    expect(await widest('.sv-changed')).toBeGreaterThanOrEqual(
+      3 * (await widest(':not(.sv-changed)')),
+    );
   });
 
   test('plays the chain automatically and stops at the last link', async () => {
@@ -274,7 +276,7 @@ describe('the page of a chain that the user wrote', () => {
     const visit = await chromium.explore('- #link=2', { stdin });
     expect(await visit.executions()).toEqual(['0120 p0!2-p3', '0120 p3?2-p0']);
     expect(await visit.text('.top')).toContain('failures: general-omission3 values');
-    const names = await visit.page.locator('.execution svg text.process').allTextContents();
+    const names = await visit.page.locator('.execution svg text.sv-process').allTextContents();
     expect(names).toEqual(['p0!', 'p1', 'p2', 'p3', 'p0', 'p1', 'p2', 'p3?']);
     expect(await visit.text('.board-legend')).toContain('! omits to send? omits to receive');
     expect(await visit.text('.gist')).toContain(
@@ -330,7 +332,7 @@ describe('the page of an algorithm', () => {
     await visit.click('Tipping point');
     expect(await visit.title()).toBe('Link 126');
     // Four inputs and two decisions in each execution.
-    expect(await visit.count('.pair rect:is(.value, .one)')).toBe(12);
+    expect(await visit.count('.pair rect:is(.sv-value, .sv-one)')).toBe(12);
     await visit.choose('Counterexample');
     expect(await visit.text('.counterexample .fault')).toMatch(
       /decides 0 and .* decides 1, and both are correct/,

@@ -44,7 +44,7 @@ test('a phone shows each claim and its first changed messages without scrolling'
   const results = await measure(390, 760 - SITE_HEADER, () => {
     const end = document.querySelector('.bar')!.getBoundingClientRect().top;
     const boxes = [
-      ...document.querySelectorAll('.gist, :is(.pair, .narrow:first-child) .message.changed'),
+      ...document.querySelectorAll('.gist, :is(.pair, .narrow:first-child) .sv-message.sv-changed'),
     ].map((it) => it.getBoundingClientRect());
     const hidden = boxes.filter((it) => it.top < 0 || it.bottom > end || it.right > innerWidth);
     return { shown: boxes.length - hidden.length, hidden: hidden.length };

@@ -33,7 +33,7 @@ test('a report lists what a Byzantine process sent to each receiver, forged or n
 test.each([
   ['text', [/p0\* 1/, /p1 .*◊0/, /p2 .*ø/, /p3 .*▼1/, /ø withheld +\* Byzantine +◊ forged/]],
   ['mermaid', [/p0: Byzantine/, /p0-->>p1: 0, forged/, /p0--xp2: withheld/, /p0->>p3: 1/]],
-  ['svg', [/class="sv forged head"/, /withholds its round-2 message to p2/, />forged</]],
+  ['svg', [/class="sv-forged sv-head"/, /withholds its round-2 message to p2/, />forged</]],
   ['tikz', [/\\draw\[sv forged head line\]/, /withheld/, /Byzantine/]],
 ])('a %s diagram shows forged and withheld messages', async (format, patterns) => {
   const { stdout } = await run(MIXED, `--format ${format}`);

@@ -30,7 +30,7 @@ test.each([
   expect(await visit.text('h2')).toBe(round);
   const words = await visit.page.locator('.board [role=img]').getAttribute('aria-label');
   expect(words).toMatch(new RegExp(`Led to the violation: .*${cause}`));
-  expect(await visit.count('.board .decided .change')).toBe(2);
+  expect(await visit.count('.board .decided .sv-change')).toBe(2);
   expect(await visit.count('td .marked')).toBeGreaterThan(0);
   await expect.poll(() => isLastMarkInView(visit)).toBe(true);
   expect(await visit.violations()).toEqual([]);
@@ -46,8 +46,8 @@ test('a page opens on an early wrong decision, and draws it before the next roun
     visit.page
       .locator(selector)
       .evaluateAll((all) => all.map((it) => it.getBoundingClientRect().x));
-  const [boundary] = await left('.board .boundary');
-  const frames = await left('.board rect.change');
+  const [boundary] = await left('.board .sv-boundary');
+  const frames = await left('.board rect.sv-change');
   expect(frames.map((x) => Math.abs(x - boundary!) < 10)).toEqual([true, false]);
   await visit.page.setViewportSize({ width: 760, height: 390 });
   expect(await visit.page.locator('h2').isVisible()).toBe(true);
@@ -78,7 +78,7 @@ test.each([
   'on a phone, message labels and click targets overlap nothing (algorithm %s, execution %s)',
   async (options, run) => {
     const visit = await open(['--algorithm', ...options.split(' '), '--run', run]);
-    await visit.page.locator('.board .bead, .board text.label').first().waitFor();
+    await visit.page.locator('.board .bead, .board text.sv-label').first().waitFor();
     expect(await coverings(visit)).toEqual([]);
   },
 );
@@ -125,7 +125,7 @@ function isLastMarkInView({ page }: Visit): Promise<boolean> {
   return page.evaluate(() => {
     const boxes = (selector: string) =>
       [...document.querySelectorAll(selector)].map((it) => it.getBoundingClientRect());
-    const marks = boxes('.board :is(.forged, .lost.changed, .message.changed)');
+    const marks = boxes('.board :is(.sv-forged, .sv-lost.sv-changed, .sv-message.sv-changed)');
     const last = marks.sort((a, b) => a.right - b.right).at(-1)!;
     const [names] = boxes('[data-scrolled] .pinned-names:not([hidden])');
     const [decisions] = boxes('.pinned-decisions:not([hidden])');
@@ -140,13 +140,13 @@ function coverings({ page }: Visit): Promise<string[]> {
     const all = <E extends Element>(selector: string) => [
       ...document.querySelectorAll<E>(`.board ${selector}`),
     ];
-    const frames = all('text.label').map((it) => it.previousElementSibling!);
+    const frames = all('text.sv-label').map((it) => it.previousElementSibling!);
     const boxes = [...frames, ...all('.bead')].map((it) => (it as SVGGraphicsElement).getBBox());
-    const heads = all<SVGGeometryElement>('.head').map((it) => {
+    const heads = all<SVGGeometryElement>('.sv-head').map((it) => {
       const { x, y } = it.getPointAtLength(it.getTotalLength());
       return new DOMRect(x - 6, y - 6, 12, 12);
     });
-    const bars = all<SVGGraphicsElement>('.stop').map((it) => it.getBBox());
+    const bars = all<SVGGraphicsElement>('.sv-stop').map((it) => it.getBBox());
     const overlap = (a: DOMRect, b: DOMRect) =>
       a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
     if (heads.length === 0) return ['no arrowheads'];

@@ -237,7 +237,7 @@ law([anyStory, fc.integer({ min: 200, max: 1500 })], { numRuns: draws(40) })(
     const picture = pictureOf(story);
     const svg = render(picture, { format: 'svg', width: { kind: 'plain', value } });
     expect(svg).not.toMatch(/NaN|Infinity|undefined/);
-    expect(svg.match(/<text class="sv bold"/g)).toHaveLength(picture.steps.filter(hasBox).length);
+    expect(svg.match(/<text class="sv-bold"/g)).toHaveLength(picture.steps.filter(hasBox).length);
   },
 );
 

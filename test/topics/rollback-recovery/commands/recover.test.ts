@@ -166,7 +166,7 @@ describe('recovery diagrams', () => {
   test('a solution numbers the checkpoints as its question does', async () => {
     const numbersIn = async (options: string) => {
       const { stdout } = await recover(`- --format svg ${options}`);
-      return Array.from(stdout.matchAll(/class="sv label"[^>]*>(\d+)</g), ([, it]) => it);
+      return Array.from(stdout.matchAll(/class="sv-label"[^>]*>(\d+)</g), ([, it]) => it);
     };
     expect(await numbersIn('--question')).toEqual(['1', '2', '1']);
     expect(await numbersIn('')).toEqual(['1', '2', '1']);
@@ -195,7 +195,7 @@ describe('recovery diagrams', () => {
   test('a wrapped diagram draws the recovery line once, and marks the continuation', async () => {
     const line = '- --width 160 --no-legend';
     const { stdout } = await recover(`${line} --format svg`);
-    expect(stdout.match(/class="sv cut"/g)).toHaveLength(3);
+    expect(stdout.match(/class="sv-cut"/g)).toHaveLength(3);
     expect((await textsIn(line)).join(' ')).toContain('continued from above');
   });
 
@@ -346,7 +346,7 @@ test('the SVG that compares checkpointing policies plots every simulated crash',
     '--messages 100 --crashes 30 --policy coordinated,index-based --format svg',
   );
   expect(stdout).toMatch(/^<svg .*Work lost in a crash/s);
-  expect(stdout.match(/<circle|class="sv blank/g)?.length).toBe(60);
+  expect(stdout.match(/<circle|class="sv-blank/g)?.length).toBe(60);
 });
 
 refuses('recover simulate', '', [

@@ -19,7 +19,7 @@ function fragileElements(document: string): readonly string[] {
 
   return figures.flatMap(([figure, width, viewWidth]) => {
     const scale = Number(width) / Number(viewWidth);
-    return (figure.match(/<\w+ class="sv [^>]*>/g) ?? []).filter((element) => {
+    return (figure.match(/<\w+ class="sv-[^>]*>/g) ?? []).filter((element) => {
       const attribute = (name: string) => new RegExp(` ${name}="(.*?)"`).exec(element)?.[1];
       if (element.startsWith('<text')) {
         return attribute('fill') !== BLACK;
