@@ -32,20 +32,65 @@ export function defaultZoom({ n, rounds }: Model): Zoom {
   };
 }
 
-/** The rounds around the centre, and the processes that matter most in them. */
-export function viewportOf(comparison: Comparison, zoom: Zoom): Viewport {
-  const { model, processes } = comparison;
+/** What a figure is about. Its viewport grows beyond the zoom if that is needed to show it. */
+export interface FigureFocus {
+  readonly highlight?: number | undefined;
+  /** The processes that the caption is about, the most important one first. */
+  readonly processes?: readonly number[];
+  /** The rounds that the caption is about. */
+  readonly rounds?: readonly number[];
+  /** What the processes decide in each execution. One process is drawn for each value. */
+  readonly decisions?: readonly DecidedValues[];
+}
+
+type DecidedValues = readonly ({ readonly value: number | string } | null)[];
+
+/** A viewport grows to at most this size for its focus. */
+const MAX_ZOOM = { processes: 24, rounds: 16 } as const;
+
+/**
+ * Chooses the processes and rounds of any figure that cannot draw them all: those in the focus, the
+ * rounds around the centre, and the processes that matter most in those rounds.
+ */
+export function viewportOf(comparison: Comparison, zoom: Zoom, focus: FigureFocus = {}): Viewport {
+  const { model } = comparison;
   const length = Math.min(model.rounds, zoom.rounds);
   const centre = zoom.centre ?? firstDifference(comparison);
-  const from = Math.max(1, Math.min(centre - 1, model.rounds - length + 1));
-  const to = from + length - 1;
-  if (model.n <= zoom.processes) return { processes, from, to };
-  const chosen = new Set<number>();
-  for (const process of byInterest(comparison, zoom.pinned, from, to)) {
-    if (chosen.size === zoom.processes) break;
+  const start = Math.max(1, Math.min(centre - 1, model.rounds - length + 1));
+  const end = start + length - 1;
+
+  const chosen = new Set(processesInFocus(comparison, focus).slice(0, MAX_ZOOM.processes));
+  for (const process of byInterest(comparison, zoom.pinned, start, end)) {
+    if (chosen.size >= Math.min(model.n, zoom.processes)) {
+      break;
+    }
     chosen.add(process);
   }
+
+  const { rounds = [] } = focus;
+  const from = rounds.reduce((earliest, round) => Math.min(earliest, round), start);
+  const last = rounds.reduce((latest, round) => Math.max(latest, round), end);
+  const to = Math.min(last, from + Math.max(length, MAX_ZOOM.rounds) - 1);
   return { processes: [...chosen].sort((a, b) => a - b), from, to };
+}
+
+/** Lists the processes that a figure must draw, each once, and the most important one first. */
+function processesInFocus({ comparisons }: Comparison, focus: FigureFocus): readonly number[] {
+  const { highlight, processes = [], decisions = [] } = focus;
+  const needed = new Set(highlight === undefined ? processes : [highlight, ...processes]);
+
+  const correctFirst = comparisons.toSorted((a, b) => Number(!b.faulty) - Number(!a.faulty));
+  for (const decided of decisions) {
+    const shownValues = new Set([...needed].map((process) => decided[process]?.value));
+    for (const { process } of correctFirst) {
+      const decision = decided[process];
+      if (decision && !shownValues.has(decision.value)) {
+        shownValues.add(decision.value);
+        needed.add(process);
+      }
+    }
+  }
+  return [...needed];
 }
 
 /** Whether a viewport contains the witness and everything that the link's explanation mentions. */

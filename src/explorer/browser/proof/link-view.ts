@@ -150,15 +150,19 @@ export class LinkView {
    * changes, or a link no longer fits.
    */
   #viewport(): Viewport {
-    const { comparison, reason, process, witness } = this.#link;
+    const { comparison, reason, process, witness, decisions } = this.#link;
     const zoom = this.#currentZoom();
     const pinned = process === undefined ? zoom.pinned : [process, ...zoom.pinned];
-    const key = JSON.stringify({ ...zoom, pinned });
+    const key = JSON.stringify({ ...zoom, pinned, decisions });
     const cached = this.#cachedViewport;
     if (cached?.key === key && containsLink(cached.viewport, reason, witness))
       return cached.viewport;
     const wanted = witness === undefined ? pinned : [...pinned, witness];
-    const viewport = viewportOf(comparison, { ...zoom, pinned: wanted });
+    const focus = decisions && {
+      processes: wanted,
+      decisions: [decisions.before, decisions.after],
+    };
+    const viewport = viewportOf(comparison, { ...zoom, pinned: wanted }, focus);
     this.#cachedViewport = { key, viewport };
     return viewport;
   }

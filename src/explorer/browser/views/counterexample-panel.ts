@@ -1,12 +1,9 @@
 import { layOutPicture } from '../../../draw/layout/lay-out-picture.js';
-import { executionDiagram } from '../../../draw/model/execution-diagram.js';
 import { namedCell, picture } from '../../../draw/model/picture.js';
-import { defaultZoom, viewportOf } from '../../../draw/model/viewport.js';
-import type { Model } from '../../../kernel/model/model.js';
 import { formatNamed } from '../../../model/notation/notation.js';
-import { compare } from '../../../similarity/link/comparison.js';
 import { embeddedExecution } from '../../embedded-chain.js';
 import type { RefutedAlgorithm } from '../../subject/subject.js';
+import { counterexampleDiagram } from '../../views/counterexample-diagram.js';
 import { h, label } from '../dom.js';
 import type { ChainContext, Panel } from '../proof/panel.js';
 import { Drawing } from '../widgets/drawing.js';
@@ -16,7 +13,8 @@ export function counterexamplePanel(algorithm: RefutedAlgorithm, page: ChainCont
   const { words, counterexample, verdict } = algorithm;
   const { execution, violation } = counterexample;
   const name = formatNamed(embeddedExecution(execution), page.names);
-  const [drawing, diagram] = [new Drawing(), diagramOf(counterexample, page.chain.model)];
+  const drawing = new Drawing();
+  const diagram = counterexampleDiagram(counterexample, page.chain.model);
   const cell = namedCell({ diagram, name, relation: undefined }, page.names);
   return {
     name: 'counterexample',
@@ -38,15 +36,4 @@ export function counterexamplePanel(algorithm: RefutedAlgorithm, page: ChainCont
     show: () => drawing.show(cell.diagram, `Space-time diagram of the counterexample ${name}`),
     figure: () => layOutPicture(picture(verdict, violation, [cell], violation)),
   };
-}
-
-function diagramOf(
-  { execution, decisions }: RefutedAlgorithm['counterexample'],
-  { f, rounds }: Model,
-) {
-  const parsed = embeddedExecution(execution);
-  const model = { n: parsed.inputs.length, f, rounds };
-  const comparison = compare(model, parsed, parsed);
-  const viewport = viewportOf(comparison, defaultZoom(model));
-  return executionDiagram({ model, shown: comparison.first, viewport, decisions });
 }

@@ -34,7 +34,8 @@ export function chainScenes(
   const { model } = excerpt;
   const first = steps[from]!;
   const last = { ...steps[to]!, marks: 'none' } as const;
-  const viewport = viewportOf(compare(model, first.execution, last.execution), defaultZoom(model));
+  const ends = compare(model, first.execution, last.execution);
+  const viewport = viewportOf(ends, defaultZoom(model), { highlight: options.highlight });
   const sceneOf = (end: PlannedStep, label: string, remark: string): TableRow =>
     endsRow(excerpt, [first, end], { label, askedLabel: label, remark, viewport }, options);
   const decision = {

@@ -110,24 +110,25 @@ function linkViewport(
   const { model, comparisons } = comparison;
   const zoom = defaultZoom(model);
   const { kind, witness } = relation!;
+  const witnesses = witness === undefined ? [] : [witness];
   if (hides(options, 'mistakes')) {
     if (model.n * model.n * model.rounds <= MAX_MESSAGES) return undefined;
     const unjudged = { ...comparison, witnesses: [], comparisons: [] };
-    return viewportOf(unjudged, { ...zoom, pinned: [highlight ?? [], witness ?? []].flat() });
+    return viewportOf(unjudged, zoom, { highlight, processes: witnesses });
   }
+  if (kind === 'connected') {
+    return viewportOf(comparison, zoom, { highlight });
+  }
+
   const { changes, news } = linkReason(comparison);
   const told = witness ?? comparisons.findIndex((it) => !it.faulty);
   const spread = kind === 'different' ? tellingMessages(told, comparisons) : news;
-  const named = kind === 'connected' ? [] : [...spread, ...changes.flatMap(messagesOf)];
-  const pinned = new Set(
-    [highlight ?? [], witness ?? [], ...named.map((it) => [it.from, it.to])].flat(),
-  );
-  const processes = Math.max(zoom.processes, Math.min(MAX_ZOOM.processes, pinned.size));
-  const viewport = viewportOf(comparison, { ...zoom, processes, pinned: [...pinned] });
-  const last = named.reduce((latest, it) => Math.max(latest, it.round), viewport.to);
-  const from = named.reduce((earliest, it) => Math.min(earliest, it.round), viewport.from);
-  return { ...viewport, from, to: Math.min(last, from + MAX_ZOOM.rounds - 1) };
+  const named = [...spread, ...changes.flatMap(messagesOf)];
+  const processes = [
+    ...witnesses,
+    ...named.flatMap(({ from, to }) => [from, to]),
+    ...changes.map(({ process }) => process),
+  ];
+  const rounds = named.map(({ round }) => round);
+  return viewportOf(comparison, zoom, { highlight, processes, rounds });
 }
-
-/** A zoomed link grows to this size to include the messages that its caption names. */
-const MAX_ZOOM = { processes: 24, rounds: 16 };

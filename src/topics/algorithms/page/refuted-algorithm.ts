@@ -3,6 +3,7 @@ import type { RefutedAlgorithm } from '../../../explorer/subject/subject.js';
 import { formatExecution } from '../../../model/notation/notation.js';
 import type { Names } from '../../../support/text/names.js';
 import type { Outcome } from '../algorithm/outcome.js';
+import type { Violation } from '../algorithm/property.js';
 import { brokenProperty, explainRefutation, violationClause } from '../analyses/explanation.js';
 import type { Refuted } from '../analyses/plan/refutation.js';
 
@@ -35,7 +36,23 @@ function counterexampleOf({ shrunk }: Refuted, names: Names): RefutedAlgorithm['
     execution: formatExecution(counterexample.execution),
     decisions: decisionsOf(counterexample),
     violation: `${violationClause(counterexample, names)}.`,
+    processes: processesIn(counterexample.violation),
   };
+}
+
+/** Lists the processes that a violation's sentence names. A broadcast's sender is p0. */
+function processesIn(violation: Violation): readonly number[] {
+  switch (violation.property) {
+    case 'own':
+      return [];
+    case 'agreement':
+    case 'uniform':
+      return violation.processes;
+    case 'trb-integrity':
+      return [violation.process, 0];
+    default:
+      return [violation.process];
+  }
 }
 
 function decisionsOf({ decisions }: Outcome): Decisions {
