@@ -10,6 +10,7 @@ const STORY = 'scenarios/replication/replicate-slides/slides.json';
 const COMMANDS: Record<KindName, string> = {
   diagrams: 'refute floodset -n 4 -f 2 -r 2',
   'chain-table': 'draw -n 3 -f 1 --strip 0..3',
+  detour: 'draw -n 4 -f 2 --detour',
   outline: 'draw -n 4 -f 2 --outline',
   argument: 'draw -n 4 -f 2',
   ring: 'draw -n 3 -f 1 --failures byzantine',
@@ -20,8 +21,7 @@ const COMMANDS: Record<KindName, string> = {
   levels: 'draw -n 3 -f 1 --levels',
 };
 const PAIR = 'draw -n 4 -f 2 --strip 0..1';
-const DETOUR = 'draw -n 4 -f 2 --detour';
-const TABLES = [PAIR, DETOUR, COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
+const TABLES = [PAIR, COMMANDS.detour, COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',
   '--caption': 'Mine',
@@ -37,7 +37,7 @@ const ARGUMENTS: Record<string, string> = {
 };
 const FLAGS = new Set([...Object.keys(ARGUMENTS), ...KIND_OPTIONS]);
 
-describe.each([...Object.values(COMMANDS), PAIR, DETOUR])('%s', (command) => {
+describe.each([...Object.values(COMMANDS), PAIR])('%s', (command) => {
   test('each option changes the figure, causes a note, or is rejected', async () => {
     const plain = await sameview(`${command} --format svg`);
     expect(plain.stdout).toContain('<svg');

@@ -18,7 +18,10 @@ export async function* chooseFigure(
   if (subject.kind === 'faulty') {
     return { kind: 'false-step', subject };
   }
-  if (subject.kind === 'computed' && (figure === 'levels' || figure === 'detour')) {
+  if (subject.kind === 'computed' && figure === 'levels') {
+    return { kind: figure, subject };
+  }
+  if (subject.kind === 'list' && figure === 'detour') {
     return { kind: figure, subject };
   }
   if (subject.kind === 'computed' && figure === 'outline') {

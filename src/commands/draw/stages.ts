@@ -12,6 +12,7 @@ import type {
   ExcerptSubject,
   FaultySubject,
   FileSubject,
+  ListSubject,
 } from './subjects/subject.js';
 
 /** The figure that `chooseFigure` has chosen, with everything needed to compose it. */
@@ -20,7 +21,8 @@ export type ChosenFigure = (
   | ChosenSummary
   | ChosenOutline
   | { readonly kind: 'ends' | 'animation'; readonly subject: ExcerptSubject }
-  | { readonly kind: 'levels' | 'detour'; readonly subject: ComputedSubject }
+  | { readonly kind: 'levels'; readonly subject: ComputedSubject }
+  | { readonly kind: 'detour'; readonly subject: ListSubject }
   | { readonly kind: 'false-step'; readonly subject: FaultySubject }
 ) & {
   /** Explains a choice that the user did not ask for, and says how to see more. */

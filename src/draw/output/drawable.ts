@@ -12,6 +12,8 @@ import { withCaption } from '../model/picture.js';
 import type { Ring } from '../model/ring.js';
 import { mermaid, mermaidOutline, mermaidRing } from '../render/mermaid.js';
 import { text, textOutline, textRing } from '../render/text.js';
+import { asChain, type Detour, withDetourCaption } from '../table/detour.js';
+import { detourSlides, layOutDetour } from '../table/detour-figure.js';
 import { type ChainTable, type ProofTable, withTableCaption } from '../table/table.js';
 import { layOutChain, layOutProof } from '../table/table-figure.js';
 import { tableMermaid } from '../table/table-mermaid.js';
@@ -22,7 +24,7 @@ import { tableText } from '../table/table-text.js';
 /** A figure's content, without coordinates. */
 export type Drawable = CoreFigure | TopicFigure;
 
-type CoreFigure = Picture | ChainTable | DrawnOutline | Ring | DrawnGraph | ProofTable;
+type CoreFigure = Picture | ChainTable | Detour | DrawnOutline | Ring | DrawnGraph | ProofTable;
 
 /** A figure that only one topic draws. `withKind` attaches its kind, which is unknown here. */
 export interface TopicFigure extends Titled {
@@ -137,6 +139,19 @@ export const FIGURE_KINDS: FigureKinds<CoreFigure> = {
     layOut: (it, { width, legendWords }) => layOutChain(it, { width, legend: legendWords }),
     slides: (it, room, { legend }) => chainSlides(it, room, legend),
   },
+  detour: {
+    noun: 'a detour',
+    options: KIND_OPTIONS,
+    hasOwnScale: true,
+    isWordless: hasNoWords,
+    withoutTitle: (it) => ({ ...it, claim: undefined }),
+    withoutCaption: withDetourCaption,
+    withCaption: withDetourCaption,
+    text: (it, style) => tableText(asChain(it), style),
+    mermaid: (it) => mermaid(tablePicture(asChain(it))),
+    layOut: (it, { width, legendWords }) => layOutDetour(it, { width, legend: legendWords }),
+    slides: (it, room, { legend }) => detourSlides(it, room, legend),
+  },
   outline: {
     noun: 'an outline',
     options: NAME_OPTIONS,
@@ -181,6 +196,6 @@ export function withKind<Content extends Titled & { readonly kind: string }>(
   return { ...content, ownKind: kinds[name] };
 }
 
-function hasNoWords({ rows }: ChainTable | ProofTable): boolean {
+function hasNoWords({ rows }: ChainTable | Detour | ProofTable): boolean {
   return rows.every((row) => row.isWordless);
 }

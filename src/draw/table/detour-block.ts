@@ -1,16 +1,18 @@
 import { itemAt } from '../../support/collections/item-at.js';
-import { stack } from '../layout/arrange.js';
+import { space, stack } from '../layout/arrange.js';
 import type { ItemCache } from '../layout/diagram/layers/lay-out-panel.js';
 import type { Block, Item, Point } from '../layout/figure.js';
 import { group, text } from '../layout/items.js';
 import { ROUND_SYMBOL, roundLabel } from '../model/round-label.js';
 import { withoutChanges } from '../model/without-changes.js';
 import { frameRole } from './answer-fields.js';
+import type { DetourCaptions } from './detour.js';
 import { directionBlock, sidewaysLink, turnBlock } from './detour-links.js';
 import { proseWidth } from './prose-width.js';
-import type { DetourCaptions, TableCell } from './table.js';
+import type { TableCell } from './table.js';
 import { gapCentre, leftOf, NAME_GAP, type TableGrid } from './table-grid.js';
 import { framedDiagram, geometryOf, processNames } from './table-line.js';
+import { paragraph } from './table-prose.js';
 
 /**
  * The cells of a detour, in the order of the chain. The first half goes out along the top row, and
@@ -41,10 +43,15 @@ export function detourBlock(view: DetourView, grid: TableGrid): Block {
   const bottom = rowBlock(backward, view, grid, cache);
 
   const turn = { relation: itemAt(cells, columns).relation, isShown: shownLinks >= columns };
-  const wayOut = directionBlock(captions.out, 'right', columns, grid);
+  // A slide has no height to spare, so the goal shares its line with the way out.
+  const [goal = space(0)] = paragraph(captions.goal, grid, 'heading');
+  const wayOut = shownIf(
+    shownLinks > 0,
+    directionBlock(captions.out, 'right', columns, grid, goal.width),
+  );
   const wayBack = directionBlock(captions.back, 'left', columns, grid);
   const blocks = [
-    shownIf(shownLinks > 0, wayOut),
+    { ...wayOut, items: [...goal.items, ...wayOut.items] },
     lettersBlock(outward, view, grid),
     top,
     turnBlock(turn, captions, columns, grid),

@@ -1,33 +1,21 @@
 import { itemAt } from '../../support/collections/item-at.js';
 import { padded, space, stack } from '../layout/arrange.js';
-import type { Block, Room } from '../layout/figure.js';
+import type { Block, Figure, Room } from '../layout/figure.js';
 import type { SheetOptions } from '../layout/lay-out-picture.js';
+import { asChain, type Detour } from './detour.js';
 import { type DetourView, detourBlock } from './detour-block.js';
 import { linksWidth } from './detour-links.js';
 import { FOR_PEN, FOR_READING } from './medium.js';
 import { PRINT, SCREEN } from './page-sizes.js';
 import { keyClosing, keyOpening, questionOpening } from './question-prose.js';
-import {
-  type ChainTable,
-  type DetourCaptions,
-  footnoteOf,
-  type TableCell,
-  type TableRow,
-} from './table.js';
+import { footnoteOf, type TableCell, type TableRow } from './table.js';
+import { figureOf } from './table-figure.js';
 import { type TableGrid, tableGrid, USUAL } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
 import { paragraph } from './table-prose.js';
+import { overlaySlides } from './table-slides.js';
 
 /* Chooses the sizes of a detour for a screen, a page or a slide, and puts its words around it. */
-
-/** A chain in one row, which is laid out as a way out and a way back. */
-export interface DetourTable extends ChainTable {
-  readonly detour: DetourCaptions;
-}
-
-export function isDetour(table: ChainTable): table is DetourTable {
-  return table.detour !== undefined;
-}
 
 interface DetourSize {
   /** The factor by which everything is larger than with 7-point text. */
@@ -73,15 +61,14 @@ const FRAME_EXTRA = 32;
 const CLAIM_SIZE = 1.25;
 
 /** Lays out a detour, a question about it, or that question's key. */
-export function detourPage(
-  table: DetourTable,
-  { width, legend }: SheetOptions,
-): { readonly block: Block; readonly zoom: number } {
-  const size = width === undefined ? ON_SCREEN : sizeInPrint(table);
+export function layOutDetour(detour: Detour, { width, legend }: SheetOptions): Figure {
+  const table = asChain(detour);
+  const size = width === undefined ? ON_SCREEN : sizeInPrint(detour);
   const { margin } = width === undefined ? SCREEN : PRINT;
-  const grid = detourGrid(table, (width ?? SCREEN.width) - 2 * margin, size);
+  const grid = detourGrid(detour, (width ?? SCREEN.width) - 2 * margin, size);
 
-  const body = centred(detourBlock(viewOf(table), grid), grid.width);
+  const captions = { ...detour.captions, goal: undefined };
+  const body = centred(detourBlock({ ...viewOf(detour), captions }, grid), grid.width);
   const blocks = table.question
     ? [
         ...keyOpening(table, grid),
@@ -94,56 +81,64 @@ export function detourPage(
         ...paragraph(table.task ?? table.otherAnswers, grid),
         body,
         ...paragraph(table.caption, grid),
-        ...footerBlocks(table, grid, legend),
+        ...footerBlocks(detour, grid, legend),
       ];
-  return { block: padded(stack(blocks, 4 * size.zoom, 'left'), margin), zoom: size.zoom };
+  return figureOf(table, padded(stack(blocks, 4 * size.zoom, 'left'), margin), size.zoom);
+}
+
+/** Lays out a detour's slide, whose title is the claim. A question's task comes first. */
+export function detourSlides(detour: Detour, slide: Room, legend: boolean): readonly Figure[] {
+  const bare = { ...detour, caption: undefined, notes: [] };
+  return overlaySlides(asChain(detour), slide, (room, { isBare }) =>
+    isBare ? detourOverlays(bare, room, false) : detourOverlays(detour, room, legend),
+  );
 }
 
 /**
  * Lays out a detour as the overlays of one slide. The first has only the two ends, and each of the
  * others adds a link. A question is shown whole, because its blanks have no order.
  */
-export function detourOverlays(table: DetourTable, room: Room, legend: boolean): readonly Block[] {
-  const view = viewOf(table);
+function detourOverlays(detour: Detour, room: Room, legend: boolean): readonly Block[] {
+  const view = viewOf(detour);
   const overlay = ({ size, footer }: SlideChoice, shownLinks: number): Block => {
-    const grid = detourGrid(table, room.width, size);
+    const grid = detourGrid(detour, room.width, size);
     const body = centred(detourBlock({ ...view, shownLinks }, grid), room.width);
-    const below = footer === 'none' ? [] : footerBlocks(table, grid, legend && footer === 'all');
-    return stack([body, ...paragraph(table.caption, grid), ...below], 2, 'left');
+    const below = footer === 'none' ? [] : footerBlocks(detour, grid, legend && footer === 'all');
+    return stack([body, ...paragraph(detour.caption, grid), ...below], 2, 'left');
   };
 
   const fitting = SLIDE_CHOICES.find(
     (choice) => overlay(choice, view.shownLinks).height <= room.height,
   );
-  const stages = table.question ? [view.shownLinks] : view.cells.keys();
+  const stages = detour.question ? [view.shownLinks] : view.cells.keys();
   return [...stages].map((shownLinks) => overlay(fitting ?? itemAt(SLIDE_CHOICES, -1), shownLinks));
 }
 
-function sizeInPrint({ question, penCells }: DetourTable): DetourSize {
+function sizeInPrint({ question, penCells }: Detour): DetourSize {
   if (penCells !== undefined) {
     return ON_WORKSHEET;
   }
   return question ? QUESTION_IN_PRINT : IN_PRINT;
 }
 
-function viewOf({ rows, detour }: DetourTable): DetourView {
+function viewOf({ rows, captions }: Detour): DetourView {
   const { cells } = itemAt(rows, 0);
-  return { cells, captions: detour, shownLinks: cells.length - 1 };
+  return { cells, captions, shownLinks: cells.length - 1 };
 }
 
 /** Returns the sizes at which half of the cells fill a width, unless they would get too flat. */
-function detourGrid(table: DetourTable, width: number, size: DetourSize): TableGrid {
+function detourGrid(detour: Detour, width: number, size: DetourSize): TableGrid {
   const { zoom, row, proseFont } = size;
-  const { cells } = itemAt(table.rows, 0);
+  const { cells } = itemAt(detour.rows, 0);
   const columns = cells.length / 2;
   const gap = linksWidth(cells.map(({ relation }) => relation));
 
   const widest = columns * (maxFrameWidth(itemAt(cells, 0), row) + gap) - gap;
   const fill = { cells: columns, width: Math.min(width, widest * zoom) };
   const spacing = { ...USUAL, row, extraRow: 0, leading: 1.2 };
-  const listsDigits = table.question !== undefined;
-  const medium = table.penCells === undefined ? { ...FOR_READING, listsDigits } : FOR_PEN;
-  return tableGrid(table.rows, { width, zoom, spacing, proseFont, medium, fill, gap });
+  const listsDigits = detour.question !== undefined;
+  const medium = detour.penCells === undefined ? { ...FOR_READING, listsDigits } : FOR_PEN;
+  return tableGrid(detour.rows, { width, zoom, spacing, proseFont, medium, fill, gap });
 }
 
 function maxFrameWidth({ diagram }: TableCell, row: number): number {
@@ -151,13 +146,13 @@ function maxFrameWidth({ diagram }: TableCell, row: number): number {
 }
 
 function footerBlocks(
-  table: DetourTable,
+  detour: Detour,
   grid: TableGrid,
   legend: SheetOptions['legend'],
 ): readonly Block[] {
   const blocks = [
-    ...legendBlocks(table.rows.map(withoutBands), grid, legend),
-    ...paragraph(footnoteOf(table), grid, 'note'),
+    ...legendBlocks(detour.rows.map(withoutBands), grid, legend),
+    ...paragraph(footnoteOf(asChain(detour)), grid, 'note'),
   ];
   return blocks.length > 0 ? [stack(blocks, 0, 'left')] : [];
 }

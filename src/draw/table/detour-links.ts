@@ -5,8 +5,8 @@ import { arrow } from '../layout/symbols.js';
 import type { Emphasis } from '../model/diagram.js';
 import { type DrawnRelation, symbolOf } from '../model/picture.js';
 import { PEN_BOX, penBox } from './answer-fields.js';
+import type { DetourCaptions } from './detour.js';
 import { proseLines, proseWidth } from './prose-width.js';
-import type { DetourCaptions } from './table.js';
 import { leftOf, type TableGrid } from './table-grid.js';
 
 /* What is between and around the frames of a detour: the signs, the captions and their arrows. */
@@ -95,12 +95,16 @@ export function turnBlock(
   return { width: 0, height, items: isShown ? [...noLink, ...turn] : noLink };
 }
 
-/** Lays out a caption in the middle of an arrow along a row. Without a caption, it is empty. */
+/**
+ * Lays out a caption in the middle of an arrow along a row. Without a caption, it is empty.
+ * @param indent the room to leave free on the left
+ */
 export function directionBlock(
   caption: string | undefined,
   direction: 'left' | 'right',
   columns: number,
   grid: TableGrid,
+  indent = 0,
 ): Block {
   if (caption === undefined) {
     return { width: 0, height: 0, items: [] };
@@ -108,11 +112,13 @@ export function directionBlock(
 
   const font = grid.proseFont;
   const height = 1.25 * font;
-  const centre = { x: (grid.left + leftOf(grid, columns - 1) + grid.cell) / 2, y: height / 2 };
+  const middle = (grid.left + leftOf(grid, columns - 1) + grid.cell) / 2;
 
   // The arrow leads from the middle of one end of the row to that of the other, or further.
   const inner = (proseWidth(caption, font) + font) / 2;
-  const outer = Math.max(inner + 1.5 * font, ((columns - 1) * grid.pitch) / 2);
+  const reach = Math.min(((columns - 1) * grid.pitch) / 2, middle - indent);
+  const outer = Math.max(inner + 1.5 * font, reach);
+  const centre = { x: Math.max(middle, indent + outer), y: height / 2 };
   const along = (offset: number): Point => moved(centre, direction === 'right' ? offset : -offset);
   const items = [
     line(along(-outer), along(-inner), 'message'),

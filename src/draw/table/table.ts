@@ -43,8 +43,6 @@ export interface ChainTable extends Table {
   readonly penCells?: number | undefined;
   /** Set for a question that is answered with a pen, or its key. It has a layout of its own. */
   readonly question?: KeyAdditions | undefined;
-  /** Set if the only row is a detour, which is laid out as a way out and a way back. */
-  readonly detour?: DetourCaptions | undefined;
   /** Whether the only row has the members of a family, which one slide defines. */
   readonly isFamily?: boolean;
   /** The same chain for slides, with a row for each link. */
@@ -53,18 +51,6 @@ export interface ChainTable extends Table {
   readonly recap?: readonly TableRow[] | undefined;
   /** Replaces the table in the two text formats. */
   readonly inText?: (() => ChainTable | Picture) | undefined;
-}
-
-/** The words next to the parts of a detour. A question leaves out those that give it away. */
-export interface DetourCaptions {
-  /** What the top row does, and what the bottom row does. */
-  readonly out?: string;
-  readonly back?: string;
-  /** What the link between the rows does, and why it has a witness. */
-  readonly turn?: string;
-  readonly turnReason?: string;
-  /** Why the two ends have no witness. */
-  readonly noLink?: string;
 }
 
 /** What a key adds below its rows. In the question itself, both lists are empty. */

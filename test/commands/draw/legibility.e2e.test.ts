@@ -25,6 +25,7 @@ const COMMANDS: Record<KindName, readonly string[]> = {
     'recover examples/starters/domino.run --steps',
     `replicate ${STORY} --messages all`,
   ],
+  detour: ['draw -n 4 -f 2 --detour'],
   outline: ['draw -n 4 -f 2 --outline', 'draw -n 6 -f 4 --outline'],
   argument: ['draw -n 4 -f 2', 'draw -n 5 -f 3', 'draw -n 6 -f 4', 'draw -n 10 -f 5'],
   ring: ['draw -n 3 -f 1 --failures byzantine', 'draw -n 6 -f 2 --failures byzantine'],

@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Item } from '../../../src/draw/layout/figure.js';
-import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import { layOutChain } from '../../../src/draw/table/table-figure.js';
+import { kindOf } from '../../../src/draw/output/drawable.js';
 import { DIFFICULTIES, type SheetPicture } from '../../../src/topics/teaching/exercise.js';
 import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { cellsIn } from '../../../src/topics/teaching/print/alternative-text.js';
@@ -21,9 +20,7 @@ function highlights(picture: SheetPicture): readonly Item[] {
     return isPlain ? [] : [item];
   };
   // A diagram that is cut into panels has faint letters at the cuts, which are not highlights.
-  const room = { width: 100_000 };
-  const figure =
-    picture.kind === 'chain-table' ? layOutChain(picture, room) : layOutPicture(picture, room);
+  const figure = kindOf(picture).layOut(picture, { width: 100_000, ascii: false, legend: true });
   return figure.items.flatMap(within);
 }
 

@@ -1,14 +1,13 @@
 import { excerptFacts } from '../../../report/figure-content/facts.js';
 import { detourFrames, detourTable } from '../../../report/figure-content/table/detour-table.js';
-import { excerpt } from '../../../similarity/chain/excerpt.js';
-import { firstDetour } from '../../../similarity/generate/detour.js';
+import { firstDetourMessage } from '../../../similarity/generate/detour.js';
 import type { Context } from '../../framework/host/context.js';
 import { perform } from '../../framework/host/perform.js';
 import { blankIndicesIn } from '../places.js';
 import type { DrawRequest } from '../request.js';
 import type { Composition } from '../stages.js';
 import { styleFor } from '../style.js';
-import type { ComputedSubject } from '../subjects/subject.js';
+import type { ListSubject } from '../subjects/subject.js';
 
 /**
  * Composes the first detour of the textbook chain.
@@ -16,15 +15,15 @@ import type { ComputedSubject } from '../subjects/subject.js';
  */
 export async function composeDetour(
   context: Context,
-  subject: ComputedSubject,
+  subject: ListSubject,
   request: DrawRequest,
 ): Promise<Composition> {
-  const { chain, model, first } = subject;
-  const detour = firstDetour(model);
-  const frames = detourFrames(excerpt(chain, detour.from, detour.to));
+  const { excerpt, model, first } = subject;
+  const frames = detourFrames(excerpt);
 
   const blankIndices = request.blanks && blankIndicesIn(frames, request.blanks, first);
-  const work = detourTable(frames, detour, { ...styleFor(subject, request), blankIndices });
+  const options = { ...styleFor(subject, request), blankIndices };
+  const work = detourTable(frames, firstDetourMessage(model), options);
   const task = { doing: 'drawn', unit: 'executions', total: frames.steps.length };
   return {
     drawable: await perform(context, task, work),

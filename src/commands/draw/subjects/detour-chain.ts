@@ -1,4 +1,3 @@
-import { crashChain } from '../../../similarity/generate/crash-chain.js';
 import { DETOUR_CONDITION, firstDetour, whyNoDetour } from '../../../similarity/generate/detour.js';
 import { usageError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
@@ -7,7 +6,7 @@ import { modelOf } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
 import { findProof } from '../../proof/find-proof.js';
 import type { DrawRequest } from '../request.js';
-import type { ComputedSubject } from './subject.js';
+import type { ListSubject } from './subject.js';
 
 const EXAMPLE = 'draw -n 4 -f 2 --detour';
 
@@ -15,10 +14,10 @@ const EXAMPLE = 'draw -n 4 -f 2 --detour';
 const FRAMES_OF_LARGE_MODEL = 4;
 
 /**
- * Generates the textbook chain, and selects its first detour.
+ * Generates the first detour of the textbook chain.
  * @throws CommandError if the request is about another chain, or its model has no detour
  */
-export async function readDetour(context: Context, request: DrawRequest): Promise<ComputedSubject> {
+export async function readDetour(context: Context, request: DrawRequest): Promise<ListSubject> {
   const { operands, input } = request;
   const { failures = 'crash', strategy = 'textbook' } = input;
   if (failures !== 'crash') {
@@ -50,13 +49,5 @@ export async function readDetour(context: Context, request: DrawRequest): Promis
   }
   assertChainDrawable(model, FRAMES_OF_LARGE_MODEL);
 
-  return {
-    kind: 'computed',
-    model,
-    first: input.first,
-    chain: crashChain(model),
-    range: firstDetour(model),
-    isGenerated: true,
-    annotations: { isTextbook: true },
-  };
+  return { kind: 'list', model, first: input.first, excerpt: firstDetour(model) };
 }

@@ -26,7 +26,7 @@ export interface Numbered {
   readonly first: number | undefined;
 }
 
-/** Executions that the command line writes out or names. */
+/** Executions that the command line writes out or names, or those of a detour. */
 export interface ListSubject extends Numbered {
   readonly kind: 'list';
   readonly excerpt: Excerpt;

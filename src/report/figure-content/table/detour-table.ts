@@ -1,15 +1,15 @@
-import type { Viewport } from '../../../draw/model/viewport.js';
+import { type Viewport, viewportOf } from '../../../draw/model/viewport.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
+import { asDetour, type Detour, type DetourCaptions } from '../../../draw/table/detour.js';
 import {
   type ChainTable,
-  type DetourCaptions,
   type TableRow,
   tableWords,
   withoutStep,
 } from '../../../draw/table/table.js';
-import type { Model } from '../../../kernel/index.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import type { DetourMessage } from '../../../similarity/generate/detour.js';
+import { compare } from '../../../similarity/link/comparison.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { DEFAULT_NAMES, processName } from '../../../support/text/names.js';
 import type { Work } from '../../../support/work.js';
@@ -26,6 +26,7 @@ const MAX_ROW_FRAMES = 4;
 
 /** A larger model is shown only in part, unless students draw in it. */
 const MAX_SHOWN = { processes: 6, rounds: 4 };
+const PARTLY_SHOWN = { processes: 4, rounds: 2 };
 
 /**
  * Checks the links of a detour, and returns the executions that its figure shows, named by letters.
@@ -61,39 +62,34 @@ export function* detourTable(
   frames: Excerpt,
   message: DetourMessage,
   options: TableOptions,
-): Work<ChainTable> {
+): Work<Detour> {
   const words = detourWords(frames, message, options);
   const ends = endsOf(frames);
   const table = hasBlanks(options)
     ? yield* questionTable(frames, options, { isOneRow: true })
-    : plainTable(frames, options);
+    : plainTable(frames, message, options);
 
-  const detour = shownCaptions(words, options);
-  const showsClaim = detour.noLink !== undefined && options.caption === undefined;
+  const captions = shownCaptions(words, options);
+  const showsClaim = captions.noLink !== undefined && options.caption === undefined;
   const notes = [...(isWordless(options) ? [] : signNotes(frames, options)), ...table.notes];
   // The formats that cannot put the ends next to each other say this in a remark.
-  const reason = detour.noLink === undefined ? '' : ` (${detour.noLink})`;
+  const reason = captions.noLink === undefined ? '' : ` (${captions.noLink})`;
   const remark = tableWords(`${ends.first} ≁ ${ends.last}${reason}`);
   const row = { ...itemAt(table.rows, 0), remark };
   const framed = {
     ...table,
     rows: [row],
-    title: detour.noLink === undefined ? `${ends.first} ≈ ${ends.last}` : words.claim,
+    title: captions.noLink === undefined ? `${ends.first} ≈ ${ends.last}` : words.claim,
     claim: showsClaim ? words.claim : undefined,
     notes,
   };
 
-  const inRows = { ...framed, rows: rowsForText(row, detour) };
-  return {
-    ...framed,
-    description: describeTable(inRows),
-    rowsWithin: undefined,
-    detour,
-    inText: () => inRows,
-  };
+  const inRows = { ...framed, rows: rowsForText(row, captions) };
+  const description = describeTable(inRows);
+  return { ...asDetour(framed, captions), description, inText: () => inRows };
 }
 
-function plainTable(frames: Excerpt, options: TableOptions): ChainTable {
+function plainTable(frames: Excerpt, message: DetourMessage, options: TableOptions): ChainTable {
   const steps = frames.steps.map(
     ({ execution, index, name }, i): PlannedStep => ({
       execution,
@@ -102,20 +98,28 @@ function plainTable(frames: Excerpt, options: TableOptions): ChainTable {
       relation: i > 0 ? relationTo(frames, i) : undefined,
     }),
   );
-  const viewport = options.blank ? undefined : viewportOf(frames.model);
+  const viewport = options.blank ? undefined : detourViewport(frames, message, options);
   const columns = viewport ? undefined : columnsOf(frames);
   const row = tableRow({ role: 'step', steps, viewport, columns }, frames.model, options);
   return excerptTable(frames, { title: '', steps, rows: [row] }, options);
 }
 
-/** Keeps the sender, the receiver, two witnesses and the last two rounds of a large model. */
-function viewportOf({ n, rounds }: Model): Viewport {
-  const all = Array.from({ length: n }, (_, process) => process);
-  return {
-    processes: n > MAX_SHOWN.processes ? [0, 1, 2, n - 1] : all,
-    from: rounds > MAX_SHOWN.rounds ? rounds - 1 : 1,
-    to: rounds,
+/** Keeps the sender, the receiver, the witnesses and the last two rounds of a large model. */
+function detourViewport(
+  { model, steps }: Excerpt,
+  { sender, receiver }: DetourMessage,
+  { highlight }: TableOptions,
+): Viewport {
+  const { n, rounds } = model;
+  const zoom = {
+    processes: n > MAX_SHOWN.processes ? PARTLY_SHOWN.processes : n,
+    rounds: rounds > MAX_SHOWN.rounds ? PARTLY_SHOWN.rounds : rounds,
+    centre: rounds,
+    pinned: [],
   };
+  const ends = compare(model, itemAt(steps, 0).execution, itemAt(steps, -1).execution);
+  const witnesses = steps.flatMap(({ witness }) => witness ?? []);
+  return viewportOf(ends, zoom, { highlight, processes: [sender, receiver, ...witnesses] });
 }
 
 /** The names of a detour's first and last execution. */
@@ -131,14 +135,17 @@ function endsOf({ steps }: Excerpt): DetourEnds {
 type DetourWords = Required<DetourCaptions> & { readonly claim: string };
 
 function detourWords(
-  { model }: Excerpt,
+  frames: Excerpt,
   { sender, receiver, round }: DetourMessage,
   { names = DEFAULT_NAMES }: TableOptions,
 ): DetourWords {
+  const { model } = frames;
+  const { first, last } = endsOf(frames);
   const from = processName(names, sender);
   const to = processName(names, receiver);
   return {
     claim: `Losing a message in round ${round} takes a second crash`,
+    goal: `Goal: ${first} ≈ ${last} (n=${model.n}, f=${model.f})`,
     out: `1. silence ${to} in round ${model.rounds}`,
     turn: `2. lose ${from}→${to}`,
     turnReason: `${to} cannot tell anyone`,
@@ -152,8 +159,8 @@ function shownCaptions(words: DetourWords, options: TableOptions): DetourCaption
   if (isWordless(options) || hides(options, 'steps') || hides(options, 'descriptions')) {
     return {};
   }
-  const { out, turn, back, turnReason, noLink } = words;
-  return hides(options, 'reasons') ? { out, turn, back } : { out, turn, back, turnReason, noLink };
+  const { out, turn, back } = words;
+  return hides(options, 'reasons') ? { out, turn, back } : words;
 }
 
 /** Explains the signs between the frames. A question defines its witnesses itself. */

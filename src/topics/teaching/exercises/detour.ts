@@ -1,7 +1,5 @@
-import type { ChainTable } from '../../../draw/table/table.js';
-import type { Crash } from '../../../kernel/model/execution.js';
-import type { Model } from '../../../kernel/model/model.js';
-import type { DetourMessage } from '../../../similarity/generate/detour.js';
+import { asDetour } from '../../../draw/table/detour.js';
+import { type DetourMessage, messageDetour } from '../../../similarity/generate/detour.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { type Names, processName } from '../../../support/text/names.js';
 import {
@@ -96,8 +94,7 @@ function randomDetour({ model, random }: ExerciseSource): {
   readonly message: DetourMessage;
   readonly steps: ExerciseSteps;
 } {
-  const { rounds } = model;
-  const processes = random.shuffled(processesOf(model));
+  const processes = random.shuffled(Array.from({ length: model.n }, (_, process) => process));
   const sender = itemAt(processes, 0);
   const receiver = itemAt(processes, 1);
   const inputs = processes.map(() => random.below(2));
@@ -105,36 +102,14 @@ function randomDetour({ model, random }: ExerciseSource): {
   // While the receiver crashes, it still reaches the listener, but not the bystander.
   const listener = itemAt(processes, 2);
   const bystander = itemAt(processes, 3);
-  const allBut = (...excluded: readonly number[]): readonly number[] =>
-    processesOf(model).filter((process) => !excluded.includes(process));
-  const delivered: Crash = { process: sender, round: rounds, reaches: [] };
-  const lost: Crash = { process: sender, round: rounds - 1, reaches: allBut(sender, receiver) };
-  const hidden: Crash = {
-    process: receiver,
-    round: rounds,
-    reaches: allBut(sender, receiver, bystander),
-  };
+  const message = { sender, receiver, round: model.rounds - 1 };
+  const chain = messageDetour(model, message, inputs, [{ to: bystander, witness: listener }]);
 
-  const chain = [
-    { name: 'A', crashes: [delivered], witness: undefined },
-    { name: 'B', crashes: [delivered, hidden], witness: listener },
-    { name: 'C', crashes: [lost, hidden], witness: bystander },
-    { name: 'D', crashes: [lost], witness: listener },
-  ];
-  const steps = chain.map(({ name, crashes, witness }, i) => ({
+  const steps = chain.map(({ execution, witness }, i) => ({
     index: BigInt(i),
-    name,
+    name: 'ABCD'.charAt(i),
     witness,
-    execution: { inputs, crashes: crashes.toSorted((a, b) => a.process - b.process) },
+    execution: { inputs, crashes: execution.crashes.toSorted((a, b) => a.process - b.process) },
   }));
-  return { message: { sender, receiver, round: rounds - 1 }, steps };
-}
-
-function processesOf({ n }: Model): readonly number[] {
-  return Array.from({ length: n }, (_, process) => process);
-}
-
-/** Arranges an exercise's row as a detour. It has no captions, because they are the answer. */
-function asDetour(table: ChainTable): ChainTable {
-  return { ...table, detour: {} };
+  return { message, steps };
 }

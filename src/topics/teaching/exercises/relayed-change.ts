@@ -1,6 +1,8 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { unfold } from '../../../model/events/unfold.js';
+import type { Step } from '../../../similarity/chain/chain.js';
+import { detourSteps } from '../../../similarity/generate/detour.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import type { ExerciseSource, ExerciseSteps } from '../exercise.js';
 import { comparisons, longSegment, witnesses } from './chain-steps.js';
@@ -102,32 +104,23 @@ function detourFor(
   listener: number,
   first: Execution,
   second: Execution,
-): readonly { readonly execution: Execution; readonly witness: number }[] | undefined {
+): readonly Step[] | undefined {
   const cause = comparisons(model, first, second)[listener]?.difference?.cause;
   if (cause?.kind !== 'told') {
     return undefined;
   }
 
-  const crash = { process: cause.sender, round: model.rounds, reaches: [listener] };
-  const withCrash = (execution: Execution): Execution => ({
-    ...execution,
-    crashes: [...execution.crashes.filter((it) => it.process !== crash.process), crash],
-  });
-  const left = withCrash(first);
-  const right = withCrash(second);
-  if (Math.max(left.crashes.length, right.crashes.length) > model.f) {
+  const otherCrashes = ({ crashes }: Execution): number =>
+    crashes.filter(({ process }) => process !== cause.sender).length;
+  if (Math.max(otherCrashes(first), otherCrashes(second)) >= model.f) {
     return undefined;
   }
 
-  const [witness] = witnesses(model, left, right);
-  const isCrashUnnoticed =
-    witnesses(model, first, left).includes(listener) &&
-    witnesses(model, right, second).includes(listener);
-  if (witness === undefined || !isCrashUnnoticed) {
-    return undefined;
-  }
-  return [
-    { execution: left, witness: listener },
-    { execution: right, witness },
-  ];
+  const crash = { process: cause.sender, round: model.rounds, reaches: [listener] };
+  const steps = detourSteps(model, [first, second], [{ crash, witness: listener }]);
+  const isValid = steps.slice(1).every(({ execution, witness }, i) => {
+    const before = itemAt(steps, i).execution;
+    return witness !== undefined && witnesses(model, before, execution).includes(witness);
+  });
+  return isValid ? steps.slice(1, -1) : undefined;
 }

@@ -1,6 +1,6 @@
 import { forCopier } from '../../../draw/layout/copier.js';
 import type { PictureCell } from '../../../draw/model/picture.js';
-import type { SheetPicture } from '../exercise.js';
+import { isTable, type SheetPicture } from '../exercise.js';
 import { sumOf } from '../points.js';
 import type { Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
@@ -112,7 +112,7 @@ function withHeading(section: Section): Section {
 
 /** Gives a page's first table a legend, unless another table has one. */
 function withLegend(sections: PrintedSection[], { texts }: Worksheet): PrintedSection[] {
-  const tables = sections.filter((it) => it.picture?.kind === 'chain-table');
+  const tables = sections.filter((it) => isTable(it.picture));
   if (tables.some((it) => it.needsLegend)) return sections;
   return sections.map((section) =>
     section === tables[0]
@@ -155,7 +155,7 @@ export function sectionsOf(
 
 /** Counts the parts into which a picture can be split. A detour's rows belong together. */
 function partCount(picture: SheetPicture): number {
-  return picture.kind === 'chain-table' && picture.detour ? 1 : cellsIn(picture).length;
+  return picture.kind === 'detour' ? 1 : cellsIn(picture).length;
 }
 
 /** The first section has the task and the last has the form. They share the diagrams. */
@@ -187,7 +187,7 @@ function diagramShare(
 ): SheetPicture | undefined {
   const length = partCount(picture);
   if (index >= length) return undefined;
-  if (length === 1) return picture;
+  if (length === 1 || picture.kind === 'detour') return picture;
   const start = (i: number) => Math.round((i * length) / Math.min(count, length));
   const [from, to] = [start(index), start(index + 1)];
   // Nobody should have to draw an execution twice.

@@ -6,6 +6,7 @@ import {
   answersOf,
   type Exercise,
   firstInAnswers,
+  isTable,
   lineLabel,
   type PaperTask,
 } from '../exercise.js';
@@ -35,7 +36,7 @@ export function pictureOf(
   const names = namesInDiagrams(sheet, style);
   const solution = style.isSolved ? exercise.solutionPicture?.(names) : undefined;
   const picture = solution ?? exercise.picture?.(style.isSolved, names);
-  const isSparse = picture?.kind === 'chain-table' && picture.rows[0]!.cells[0]!.diagram.isSparse;
+  const isSparse = isTable(picture) && picture.rows[0]!.cells[0]!.diagram.isSparse;
   return isSparse ? { ...picture, notes: [sheet.texts.diagram.undrawn] } : picture;
 }
 
@@ -242,7 +243,7 @@ function blockOf(
     picture,
     table: tableOf(exercise),
     lines: hasAnswerLines ? questionLines(exercise, sheet, style).map(named) : [],
-    room: isSolved || picture?.kind === 'chain-table' ? 0 : (exercise.room ?? 1),
+    room: isSolved || isTable(picture) ? 0 : (exercise.room ?? 1),
     words: linesOf(isSolved ? solution : [request], inText),
     file: hasFile ? answerForm(exercise, number, sheet, style) : undefined,
     command: hasFile && !isSolved ? commandOf(sheet, number - 1) : [],

@@ -5,6 +5,7 @@ import { layOutPicture, type SheetOptions } from '../../../draw/layout/lay-out-p
 import type { Picture } from '../../../draw/model/picture.js';
 import { svg } from '../../../draw/render/svg.js';
 import type { PictureTheme } from '../../../draw/render/svg-style.js';
+import { layOutDetour } from '../../../draw/table/detour-figure.js';
 import { layOutChain } from '../../../draw/table/table-figure.js';
 import type { SheetPicture } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
@@ -37,7 +38,7 @@ const UNLIMITED = 100_000;
  */
 export function commonScale(pictures: readonly SheetPicture[], textWidth = TEXT_WIDTH): number {
   const scales = pictures.map((picture) => {
-    if (picture.kind === 'chain-table') return CELL_SCALE;
+    if (picture.kind !== 'diagrams') return CELL_SCALE;
     const uncut = textWidth / naturalWidth(picture, UNLIMITED);
     return uncut >= MIN_SCALE && uncut < 1 ? uncut : textWidth / naturalWidth(picture, textWidth);
   });
@@ -52,9 +53,12 @@ export function sheetFigure(
   { hasLegend = true, width = TEXT_WIDTH }: { hasLegend?: boolean; width?: number } = {},
 ): ScaledFigure {
   const description = alternativeText(picture, texts);
-  if (picture.kind === 'chain-table') {
+  if (picture.kind !== 'diagrams') {
     const options = { width, legend: hasLegend && texts.signs };
-    return { figure: layOutChain({ ...picture, description }, options), scale: 1 };
+    const table = { ...picture, description };
+    const figure =
+      table.kind === 'detour' ? layOutDetour(table, options) : layOutChain(table, options);
+    return { figure, scale: 1 };
   }
   const natural = layOut({ ...picture, description }, width / scale, texts.signs);
   return { figure: natural.figure, scale: natural.scale * scale };

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Block } from '../../../../src/draw/layout/figure.js';
-import { layOutChain } from '../../../../src/draw/table/table-figure.js';
-import { chainSlides } from '../../../../src/draw/table/table-slides.js';
+import type { Spot } from '../../../../src/draw/model/grid.js';
+import { detourSlides, layOutDetour } from '../../../../src/draw/table/detour-figure.js';
 import type { Execution, Model } from '../../../../src/kernel/index.js';
+import { formatExecution } from '../../../../src/model/notation/notation.js';
 import {
   detourFrames,
   detourTable,
@@ -11,7 +12,7 @@ import {
 import type { TableOptions } from '../../../../src/report/figure-content/table/planned-row.js';
 import { excerpt } from '../../../../src/similarity/chain/excerpt.js';
 import { crashChain } from '../../../../src/similarity/generate/crash-chain.js';
-import { firstDetour } from '../../../../src/similarity/generate/detour.js';
+import { firstDetour, firstDetourMessage } from '../../../../src/similarity/generate/detour.js';
 import { runToEnd } from '../../../../src/support/work.js';
 import { placed } from '../../../draw/placed.js';
 import { draws, law } from '../../../law.js';
@@ -27,12 +28,11 @@ const SLIDE = { width: 409, height: 273 };
 const range = (length: number) => [...Array(length).keys()];
 
 function framesOf(model: Model) {
-  const { from, to } = firstDetour(model);
-  return detourFrames(excerpt(crashChain(model), from, to));
+  return detourFrames(firstDetour(model));
 }
 
 function tableOf(model: Model, options: TableOptions = {}) {
-  return runToEnd(detourTable(framesOf(model), firstDetour(model), options));
+  return runToEnd(detourTable(framesOf(model), firstDetourMessage(model), options));
 }
 
 function witnessesOf({ n, rounds }: Model, a: Execution, b: Execution) {
@@ -65,7 +65,7 @@ function textsOf({ items }: Block) {
 law([models], { numRuns: draws(200) })(
   'every sign and caption of a detour is true, according to the naive views',
   (model) => {
-    const { sender, receiver, round } = firstDetour(model);
+    const { sender, receiver, round } = firstDetourMessage(model);
     const executions = framesOf(model).steps.map(({ execution }) => execution);
     const cells = tableOf(model).rows.flatMap((row) => row.cells);
     const at = (position: number) => executions.at(position) as Execution;
@@ -89,6 +89,63 @@ law([models], { numRuns: draws(200) })(
   },
 );
 
+law([models], { numRuns: draws(50) })('the first detour is part of the textbook chain', (model) => {
+  const { steps } = firstDetour(model);
+  const from = steps[0]?.index ?? 0n;
+  const inChain = excerpt(crashChain(model), from, from + BigInt(steps.length - 1)).steps;
+  const linesOf = (all: typeof steps) =>
+    all.map(({ execution, witness }, i) => [formatExecution(execution), i > 0 && witness]);
+  expect(linesOf(steps)).toEqual(linesOf(inChain));
+});
+
+test.each([
+  [undefined, [0, 1, 2, 8]],
+  [1, [0, 1, 2, 8]],
+  [5, [0, 1, 5, 8]],
+])('with the highlight %s, the frames of a large detour show %j', (highlight, processes) => {
+  const model = { n: 9, f: 2, rounds: 2 };
+  const cells = tableOf(model, { highlight, messages: 'all' }).rows.flatMap((row) => row.cells);
+  expect(cells).toHaveLength(4);
+
+  for (const [i, { execution }] of framesOf(model).steps.entries()) {
+    const { rows = [], arrows = [], marks = [] } = cells[i]?.diagram ?? {};
+    const processAt = ({ row }: Spot) => rows[row]?.process ?? Number.NaN;
+    const named = rows.filter(({ name }) => !name?.startsWith('…'));
+    expect(named.map(({ name }) => name)).toEqual(processes.map((process) => `p${process}`));
+
+    const crosses = marks.filter(({ kind }) => kind === 'crash');
+    expect(crosses.map(({ at }) => [processAt(at), at.column + 1])).toEqual(
+      execution.crashes.map(({ process, round }) => [process, round]),
+    );
+    for (const { from, to, fate } of arrows.filter((arrow) => arrow.fate !== 'unseen')) {
+      const arrives = isDelivered(execution, processAt(from), processAt(to), from.column + 1);
+      expect(fate).toBe(arrives ? 'received' : 'lost');
+    }
+    const changed = arrows.filter((arrow) => arrow.changed && arrow.from.column === 0);
+    expect(changed.map(({ from, to }) => [processAt(from), processAt(to)])).toEqual(
+      i === 2 ? [[0, 8]] : [],
+    );
+  }
+});
+
+test.each([
+  [{ n: 4, f: 2, rounds: 2 }, 'Goal: A ≈ F (n=4, f=2)'],
+  [{ n: 7, f: 3, rounds: 2 }, 'Goal: A ≈ D (n=7, f=3)'],
+])('every overlay for %j states the goal', (model, goal) => {
+  for (const slide of detourSlides(tableOf(model), SLIDE, true)) {
+    expect(textsOf(slide).map(({ text }) => text)).toContain(goal);
+  }
+});
+
+test('the goal leaves room for the legend', () => {
+  const texts = detourSlides(tableOf(SMALLEST), SLIDE, true).flatMap(textsOf);
+  expect(texts.map(({ text }) => text)).toContain('crash');
+});
+
+test('the description says the claim once', () => {
+  expect(tableOf(SMALLEST).description.match(/takes a second crash/g)).toHaveLength(1);
+});
+
 test('a stretch of the chain that is no detour is never drawn as one', () => {
   expect(() => detourFrames(excerpt(crashChain(SMALLEST), 0n, 1n))).toThrow('without a witness');
 });
@@ -98,7 +155,7 @@ test.each([
   [5, 'ABCD', 'HGFE', 0],
   [6, 'AB', 'DC', 2],
 ])('with n=%i, the top row is %s and the bottom row is %s', (n, top, bottom, gaps) => {
-  const texts = textsOf(layOutChain(tableOf({ ...SMALLEST, n }), {}));
+  const texts = textsOf(layOutDetour(tableOf({ ...SMALLEST, n }), {}));
   const letters = texts.filter(({ text }) => /^[A-Z]$/.test(text));
   const inReadingOrder = letters.toSorted((a, b) => a.y - b.y || a.x - b.x);
   expect(inReadingOrder.map(({ text }) => text).join('')).toBe(top + bottom);
@@ -113,7 +170,7 @@ test.each([
 });
 
 test.each([4, 5, 6, 7, 20])('with n=%i, each overlay adds one link, and nothing moves', (n) => {
-  const slides = chainSlides(tableOf({ ...SMALLEST, n }), SLIDE, true);
+  const slides = detourSlides(tableOf({ ...SMALLEST, n }), SLIDE, true);
   const links = slides.map((slide) => textsOf(slide).filter(({ text }) => /^[∼≈]$/.test(text)));
   expect(links.map(({ length }) => length)).toEqual(
     range(framesOf({ ...SMALLEST, n }).steps.length),

@@ -160,3 +160,11 @@ slowTest('a class of 30 variants is graded by its links', async () => {
   const { totals, stdout } = await graded(files, `grade 3 class ${sheet}`);
   expect(totals, stdout).toEqual(students.map((_, i) => answerOf(i)[0]));
 });
+
+test('in Markdown, a detour keeps its four executions in one row', async () => {
+  const { stdout } = await graded(
+    {},
+    'worksheet --seed 1 --edition 4 --exercises detour --solution',
+  );
+  expect(stdout).toMatch(/^ +A +~p\d +B +~p\d +C +~p\d +D$/m);
+});
