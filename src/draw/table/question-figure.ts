@@ -5,9 +5,10 @@ import type { Block } from '../layout/figure.js';
 import type { SheetOptions } from '../layout/lay-out-picture.js';
 import { asRows } from '../layout/pages.js';
 import { FOR_PEN, FOR_READING } from './medium.js';
-import { ARTICLE, FULL_PAGE, largeStyle, PRINT, SCREEN } from './page-sizes.js';
+import { ARTICLE, FULL_PAGE, largeStyle, MIN_ROUND, PRINT, SCREEN } from './page-sizes.js';
 import { questionLineBlock } from './question-line.js';
 import { keyClosing, keyOpening, questionOpening } from './question-prose.js';
+import { spelledLineBlock } from './spelled-line.js';
 import type { ChainTable } from './table.js';
 import { type TableGrid, type TableStyle, tableGrid, USUAL } from './table-grid.js';
 import { roundsBlocks } from './table-line.js';
@@ -64,7 +65,7 @@ interface QuestionLayout {
   readonly grid: TableGrid;
 }
 
-/** Returns undefined if two cells do not fit side by side. */
+/** Returns undefined if not even one cell fits the width. */
 export function questionBlock(
   table: ChainTable,
   { width, legend }: SheetOptions,
@@ -121,7 +122,7 @@ function pageCount({ parts, gap }: QuestionLayout, pageHeight: number): number {
   return pages;
 }
 
-/** Lays out a question with the largest cells of which two fit side by side. */
+/** Lays out a question with the largest cells of which two fit side by side, or else one. */
 function largestLayout(
   table: ChainTable,
   page: TableStyle,
@@ -131,19 +132,21 @@ function largestLayout(
   const extraRow = density === ROOMY ? USUAL.extraRow : 0;
   const spacing = { ...USUAL, row: density.smallRow, extraRow, leading: density.leading };
   const medium = { ...FOR_READING, listsDigits: true };
-  const small = { ...page, spacing, medium };
-  const styles = [
-    ...(table.hasLargeCells ? [drawingStyle(table, small, density)] : []),
-    small,
-    { ...small, fill: { cells: 2, width: page.width } },
+  const small = { ...page, spacing, medium, minRound: MIN_ROUND };
+  const large = drawingStyle(table, small, density);
+  const attempts = [
+    ...(table.hasLargeCells ? [{ style: large, cells: 2 }] : []),
+    { style: small, cells: 2 },
+    { style: { ...small, fill: { cells: 2, width: page.width } }, cells: 2 },
+    { style: large, cells: 1 },
   ];
 
   const gap = density.gap * page.zoom;
-  for (const style of styles) {
+  for (const { style, cells } of attempts) {
     // The first grid says how many cells fit. That decides the rows, which decide the final sizes.
     const rows = rowsFor(table, tableGrid(table.rows, style).capacity);
     const grid = tableGrid(rows, style);
-    if (grid.capacity >= Math.min(2, columnCount(rows))) {
+    if (grid.capacity >= Math.min(cells, columnCount(rows))) {
       const shown = hasHeadings ? rows : rows.map((row) => ({ ...row, label: undefined }));
       return layoutIn({ ...table, rows: shown }, grid, { legend, gap, pageZoom: page.zoom });
     }
@@ -174,10 +177,10 @@ function layoutIn(
   { legend, gap, pageZoom }: PageStyle,
 ): QuestionLayout {
   const cache: ItemCache = new Map();
-  const rows = wrapRows(table.rows, Math.max(2, cellGrid.capacity));
+  const rows = wrapRows(table.rows, cellGrid.capacity);
   const lines = rows.flatMap(({ label, lines }) =>
     lines.map((line, i) => {
-      const cells = questionLineBlock(line, cellGrid, cache);
+      const cells = (line.isSpelled ? spelledLineBlock : questionLineBlock)(line, cellGrid, cache);
       return { line, cells, label: i === 0 ? label?.shown : undefined };
     }),
   );
@@ -189,7 +192,7 @@ function layoutIn(
 
   const blocks = lines.map(({ line, cells, label }, i) => {
     const words = paragraph(label, grid, 'label');
-    const rounds = i === 0 ? roundsBlocks(line, cellGrid) : [];
+    const rounds = i === 0 && !line.isSpelled ? roundsBlocks(line, cellGrid) : [];
     return stack([...words, ...rounds, cells], 2 * pageZoom, 'left');
   });
   const shownLines = lines.map(({ line }) => line);

@@ -3,6 +3,7 @@ import type { ItemCache } from '../layout/diagram/layers/lay-out-panel.js';
 import type { Block, Item } from '../layout/figure.js';
 import { group, line, text } from '../layout/items.js';
 import { proseLines, proseWidth } from './prose-width.js';
+import { spelledLineBlock } from './spelled-line.js';
 import type { TableRow } from './table.js';
 import { leftOf, type TableGrid, TIGHT } from './table-grid.js';
 import { lineBlock, roundsBlocks } from './table-line.js';
@@ -25,6 +26,11 @@ export function rowBlocks(
 ): readonly Block[] {
   const { zoom } = grid;
   const lines = row.lines.map((it) => {
+    if (it.isSpelled) {
+      const steps = it.cells.flatMap(({ step }) => paragraph(step, grid, 'note'));
+      const linked = stack([...steps, spelledLineBlock(it, grid, cache)], 0, 'centre');
+      return stack([linked, outcomesBlock(it, grid)], 0, 'left');
+    }
     const rounds = hasRoundNumbers ? roundsBlocks(it, grid) : [];
     const parts = [headingsBlock(it, grid), lineBlock(it, grid, cache), ...rounds];
     return stack([...parts, outcomesBlock(it, grid)], 0, 'left');

@@ -119,6 +119,8 @@ export interface TableCell extends PictureCell {
   readonly same?: readonly number[] | undefined;
   /** Whether students draw this execution, which a heavy frame shows. */
   readonly isAnswer?: boolean | undefined;
+  /** Whether only the name is shown, without a frame. This is for both ends of a short row. */
+  readonly isNameOnly?: boolean | undefined;
   /** Whether the next row opens the step. */
   readonly isOpened?: boolean | undefined;
   /** Whether the step is a ≈ for which the author states no links. */

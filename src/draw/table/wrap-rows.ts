@@ -1,3 +1,4 @@
+import { itemAt } from '../../support/collections/item-at.js';
 import { questionLines } from './question-lines.js';
 import {
   type ChainTable,
@@ -8,12 +9,15 @@ import {
   tableWords,
   withoutStep,
 } from './table.js';
+import { withViews } from './table-picture.js';
 
 /** The cells of a row that are side by side. */
 export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
   readonly headings: readonly TableHeading[];
   /** In a question, whether the first cell repeats the last one of the line above. */
   readonly isContinued?: boolean;
+  /** Whether its links are spelled out above the frames, because one is not between two frames. */
+  readonly isSpelled?: boolean;
 }
 
 /** What the steps between the columns `from` and `to` do. */
@@ -27,12 +31,16 @@ export interface WrappedRow extends TableRow {
 }
 
 /**
- * Wraps each row evenly into lines of at most `capacity` cells, which must be at least 2. A line
- * repeats the last cell of the one above, so that no link is separated from its executions.
+ * Wraps each row evenly into lines of at most `capacity` cells. Unless that is 1, a line repeats
+ * the last cell of the one above, so that no link is separated from its executions.
  */
 export function wrapRows(rows: readonly TableRow[], capacity: number): readonly WrappedRow[] {
   let above: readonly TableHeading[] = [];
   return rows.map((row, i) => {
+    const isStacked = capacity === 1 && row.cells.length > 1;
+    if (isStacked || row.cells.some((cell) => cell.isNameOnly)) {
+      return { ...row, lines: spelledLines(row, capacity, i > 0) };
+    }
     if (row.isQuestion) {
       return { ...row, lines: questionLines(row, capacity, i > 0) };
     }
@@ -70,6 +78,24 @@ export function columnCount(rows: readonly Pick<TableRow, 'column' | 'cells'>[])
 
 /** An execution that two lines share could otherwise be taken for two. */
 const REPEATED = { ...tableWords('end of the previous row'), isContradiction: false };
+
+/** Gives each cell a line if only one fits. Otherwise the row is short enough for one line. */
+function spelledLines(row: TableRow, capacity: number, hasRowAbove: boolean): readonly TableLine[] {
+  const { role, cells, isQuestion, isWordless } = row;
+  const marked = cells.map((cell, i) => {
+    const { diagram } = withViews(lookingAhead(cell), cells[i + 1]);
+    return { ...cell, diagram };
+  });
+
+  // Students must not draw a blank twice, but a reader needs the marks of the repeated cell.
+  const isContinued = hasRowAbove && role === 'segment' && cells.some((cell) => cell.relation);
+  const outcome = isWordless ? undefined : REPEATED;
+  const repeated = isQuestion ? [] : [{ ...itemAt(marked, 0), outcome }];
+  const shown = isContinued ? [...repeated, ...marked.slice(1)] : marked;
+
+  const parts = capacity === 1 ? shown.map((cell) => [cell]) : [shown];
+  return parts.map((part) => ({ role, column: 0, cells: part, headings: [], isSpelled: true }));
+}
 
 /** The cells of each line. A list without any links has no need to repeat a cell. */
 function partsOf({ cells }: TableRow, capacity: number): readonly (readonly TableCell[])[] {

@@ -8,8 +8,11 @@ interface CrashRange {
   readonly right: number;
 }
 
+/** An arrow must miss a square of this many radii, or its stroke would touch that of the cross. */
+export const CROSS_ROOM = { usual: 1.4, thickArrow: 1.7 };
+
 /** The room to keep around a cross, as multiples of its radius, from the best to the least. */
-const CLEARANCES = [1.6, 1.3, 1];
+const CLEARANCES = [CROSS_ROOM.thickArrow, CROSS_ROOM.usual, 1];
 
 /** The number of intervals between the places that are tried. */
 const INTERVALS = 32;

@@ -11,9 +11,9 @@ import { axisOf, isBoxed } from './axes/axis-of.js';
 import { decisionWidth } from './axes/mark-widths.js';
 import { roundInset } from './axes/round-axes.js';
 import type { LossBar, PlacedColumns, TimeAxis } from './axes/time-axis.js';
-import { crashPlace, squareAround } from './crash-place.js';
+import { CROSS_ROOM, crashPlace, squareAround } from './crash-place.js';
 import { isCrossed, passes, type Segment } from './crossing.js';
-import { isInFramedColumn } from './drawn-part.js';
+import { isInFramedColumn, showsChange } from './drawn-part.js';
 import type { Metrics } from './metrics.js';
 import { boxSize } from './step-box.js';
 
@@ -148,11 +148,11 @@ export class Geometry {
       return this.point(arrow.from);
     }
 
-    // It points away from the centre of the cross, and begins just outside of it.
+    // It points away from the centre of the cross, and leaves a gap after the end of an arm.
     const centre = this.crash(arrow.from);
     const tip = this.tip(arrow);
     const extent = Math.max(Math.abs(tip.x - centre.x), Math.abs(tip.y - centre.y));
-    return along(centre, tip, (1.5 * this.metrics.cross) / extent);
+    return along(centre, tip, (1.9 * this.metrics.cross) / extent);
   }
 
   /** Returns where an arrow ends: at its bar if it is lost, and just short of a receiver's dot. */
@@ -209,7 +209,10 @@ export class Geometry {
       return false;
     }
     const passing = this.diagram.arrows.filter((arrow) => !arrow.hidden && passes(arrow, at));
-    return !this.isClear(squareAround(this.crash(at), this.metrics.cross), passing);
+    return passing.some((arrow) => {
+      const room = showsChange(arrow) ? CROSS_ROOM.thickArrow : CROSS_ROOM.usual;
+      return !this.isClear(squareAround(this.crash(at), room * this.metrics.cross), [arrow]);
+    });
   }
 
   /** Whether none of these messages passes through a box. */

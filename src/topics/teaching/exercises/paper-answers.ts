@@ -21,13 +21,15 @@ interface PaperBlanks extends Pick<StepsLook, 'isSilenceBare'> {
   readonly drawn: readonly number[];
   /** The positions of all empty cells, if some are only for notes. */
   readonly blank?: readonly number[];
+  /** Whether the first and the last execution are only named, and have no frames. */
+  readonly hasNamedEnds?: boolean;
 }
 
 /** A chain with a box for each witness. If a line has room left, it gets a spare cell. */
 export function answerRow(
   source: PaperSource,
   steps: ExerciseSteps,
-  { drawn, blank = drawn, ...look }: PaperBlanks,
+  { drawn, blank = drawn, hasNamedEnds = false, ...look }: PaperBlanks,
   { isSolved, names }: PaperCopy,
 ): Pick<PaperTask, 'picture' | 'key' | 'solution'> {
   const { model, texts } = source;
@@ -35,7 +37,10 @@ export function answerRow(
   const shown = isSolved
     ? withGivenFrames(stepCells(model, steps, { ...look, links: 'asked', names }), question)
     : question;
-  const cells = shown.map((cell, i): TableCell => ({ ...cell, isAnswer: drawn.includes(i) }));
+  const cells = shown.map((cell, i): TableCell => {
+    const isNameOnly = hasNamedEnds && (i === 0 || i === steps.length - 1);
+    return { ...cell, isAnswer: drawn.includes(i), isNameOnly };
+  });
   if (!isSolved) {
     const hasRoom = cells.length < cellsAcross(model, cells.length);
     const spare = drawn.slice(0, hasRoom ? 1 : 0).map((i) => ({

@@ -5,6 +5,7 @@ import { failingIn } from '../../../report/figure-content/table/drawn-senders.js
 import { withGivenInputs } from '../../../report/figure-content/table/given-inputs.js';
 import type { TableOptions } from '../../../report/figure-content/table/planned-row.js';
 import { tableRow, withGivenFrames } from '../../../report/figure-content/table/table-row.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import type { Names } from '../../../support/text/names.js';
 import type { ExerciseSteps } from '../exercise.js';
 
@@ -68,7 +69,7 @@ export function sheetTable(model: Model, ...lines: readonly (readonly TableCell[
     rows,
     caption: undefined,
     hasLargeCells: true,
-    penCells: cellsAcross(model, lines[0]!.length),
+    penCells: cellsAcross(model, itemAt(lines, 0).filter((cell) => !cell.isNameOnly).length),
   };
 }
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { squareAround } from '../../../../src/draw/layout/diagram/crash-place.js';
 import { isCrossed } from '../../../../src/draw/layout/diagram/crossing.js';
 import { flattened } from '../../../../src/draw/layout/plane.js';
 import { layOutChain } from '../../../../src/draw/table/table-figure.js';
@@ -42,7 +43,7 @@ const rows = fc.integer({ min: 4, max: 9 }).chain((n) =>
 );
 
 law([rows, fc.boolean(), fc.integer({ min: 345, max: 900 })], { numRuns: draws(300) })(
-  'no arrow runs through a crash, and only among many arrows does one pass behind it',
+  'an arrow close to a crash passes behind it, and only among many arrows does one cross it',
   (excerpt, drawsAll, width) => {
     const options = { marks: false, messages: drawsAll ? 'all' : undefined } as const;
     const table = runToEnd(composeExcerpt(excerpt, 'strip', options));
@@ -55,10 +56,13 @@ law([rows, fc.boolean(), fc.integer({ min: 345, max: 900 })], { numRuns: draws(3
       if (item.kind !== 'cross') {
         continue;
       }
-      const square = { at: item.at, width: 1.98 * item.radius, height: 1.98 * item.radius };
+      // An arrowhead may come close on the process's own line, where it is between two arms.
+      const passing = arrows.filter(({ to }) => Math.abs(to.y - item.at.y) > item.radius);
+      const hasArrowWithin = (radii: number, among = arrows): boolean =>
+        among.some((arrow) => isCrossed(squareAround(item.at, radii * item.radius), arrow));
       const isBacked = items[i - 1]?.role === 'paper';
-      expect(arrows.some((arrow) => isCrossed(square, arrow))).toBe(isBacked);
-      expect(isBacked && excerpt.model.n <= 5).toBe(false);
+      expect(hasArrowWithin(isBacked ? 1.401 : 1.399, passing)).toBe(isBacked);
+      expect(hasArrowWithin(0.99) && (!isBacked || excerpt.model.n <= 5)).toBe(false);
     }
   },
 );

@@ -209,7 +209,9 @@ law([subjects, fc.integer({ min: 400, max: 900 })], { numRuns: draws(300) })(
       for (const lost of diagram.arrows.filter((arrow) => arrow.fate === 'lost')) {
         const end = geometry.point(lost.to);
         const isTaken = heads.some(({ x, y }) => x === end.x && y === end.y);
-        expect(isTaken || geometry.tip(lost).x === end.x).toBe(true);
+        // Before the line between two rounds, the bar leaves a small gap.
+        const gap = lost.to.column < diagram.columns.length - 1 ? 0.8 * METRICS.compact.cross : 0;
+        expect(isTaken || geometry.tip(lost).x === end.x - gap).toBe(true);
 
         // Extended to the end of the round, the lines that leave one sender are well apart.
         const run = end.x - geometry.x(lost.from);

@@ -28,6 +28,11 @@ const strips = fc
   });
 const widths = fc.constantFrom(undefined, 460, 295, 640);
 
+/** In the narrowest column, two executions of three rounds are not side by side. */
+const sideBySide = fc
+  .tuple(strips, widths)
+  .filter(([strip, width]) => strip.model.rounds < 3 || width !== 295);
+
 const tableOf = (strip: Excerpt, options: TableOptions) =>
   runToEnd(composeExcerpt(strip, 'strip', options));
 const itemsOf = (table: ChainTable, width: number | undefined) =>
@@ -61,9 +66,9 @@ law([strips], { numRuns: draws(200) })(
   },
 );
 
-law([strips, widths], { numRuns: draws(200) })(
+law([sideBySide], { numRuns: draws(200) })(
   'each link has one box of at least 10 by 7 mm, below its ∼ and between its executions',
-  (strip, width) => {
+  ([strip, width]) => {
     const items = itemsOf(tableOf(strip, { blankWitnesses: true }), width);
     const frames = framesIn(items);
     const middles = frames.flatMap(({ at }, i) => {
@@ -114,9 +119,9 @@ law([strips, widths], { numRuns: draws(200) })(
   },
 );
 
-law([strips, widths, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { numRuns: draws(200) })(
+law([sideBySide, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { numRuns: draws(200) })(
   'each box is between two frames, and each blank is drawn once, even if a row must end at one',
-  (strip, width, picks) => {
+  ([strip, width], picks) => {
     const { steps } = strip;
     const blankIndices = new Set(picks.map((pick) => steps[pick % steps.length]!.index));
     const items = itemsOf(tableOf(strip, { blankIndices, blankWitnesses: true }), width);
@@ -139,6 +144,22 @@ law([strips, widths, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { num
     }
   },
 );
+
+test('if only one execution fits a line, each box is between the frames above and below it', () => {
+  const strip = excerpt(textbook({ n: 5, f: 3, rounds: 3 }), 0n, 8n);
+  const table = tableOf(strip, { blankIndices: new Set([1n]), blankWitnesses: true });
+  const items = itemsOf(table, 295);
+  const boxes = items.filter((item) => item.kind === 'box').filter(({ width }) => width > 30);
+
+  const downwards = boxes.toSorted((a, b) => a.at.y - b.at.y);
+  const roles = downwards.map(({ role }) => role).join(' ');
+  expect(table.rows.length).toBeGreaterThan(1);
+  expect(roles).toBe(`edge value decide${' value edge'.repeat(7)}`);
+  for (const box of boxes) {
+    expect(box.width).toBeGreaterThanOrEqual(10 * PIXELS_PER_MM);
+    expect(box.height).toBeGreaterThanOrEqual(7 * PIXELS_PER_MM);
+  }
+});
 
 const write = writerIn(sharedFolder());
 

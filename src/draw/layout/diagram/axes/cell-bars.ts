@@ -17,6 +17,8 @@ export interface CellRound {
   readonly rowHeight: number;
   /** Where a bar before arrowheads is, if nothing is in its way. */
   readonly usual: BarPlace;
+  /** Where a bar at the end of the round is. */
+  readonly lateOffset: number;
   /** Returns how far before the point of arrival a message leaves. */
   startOf(arrow: Arrow): number;
 }
@@ -40,7 +42,9 @@ export function earlyBars(round: CellRound): ReadonlyMap<number, BarPlace> {
   const stopsEarly = ({ fate, to }: Arrow): boolean => fate === 'lost' && rowsWithHeads.has(to.row);
 
   const whole = round.arrows.filter((arrow) => !stopsEarly(arrow));
-  const courses = whole.map((arrow): Course => ({ arrow, offset: 0 }));
+  const courses = whole.map(
+    (arrow): Course => ({ arrow, offset: arrow.fate === 'lost' ? round.lateOffset : 0 }),
+  );
   const bars = new Map<number, BarPlace>();
   for (const [row, lost] of groupBy(round.arrows.filter(stopsEarly), ({ to }) => to.row)) {
     const bar = barFor(lost, row, courses, round);

@@ -3,6 +3,7 @@ import { hasCrashAtStart } from '../../../model/crash-at-start.js';
 import type { Arrow, Diagram } from '../../../model/diagram.js';
 import type { Spot } from '../../../model/grid.js';
 import { measure } from '../../../model/label.js';
+import { CROSS_ROOM } from '../crash-place.js';
 import { passes } from '../crossing.js';
 import type { Metrics } from '../metrics.js';
 import { type CellRound, earlyBars } from './cell-bars.js';
@@ -40,7 +41,8 @@ export function roundInset({ dot }: Metrics): number {
   return 2 * dot;
 }
 
-const AT_ARRIVAL: BarPlace = { offset: 0, clearance: Number.POSITIVE_INFINITY };
+/** How far a bar moves away from the line between two rounds, in radii of a cross. */
+const BOUNDARY_OFFSET = 0.8;
 
 /** The columns of both axes: rounds, and gaps for the rounds that are left out. */
 class Rounds {
@@ -99,11 +101,12 @@ class Rounds {
     const bar = this.barBeforeArrowheads(at.column).x;
 
     // The latest offset at which the cross is clear of each arrow that passes its line.
+    const room = 1.01 * CROSS_ROOM.usual * cross;
     const passing = diagram.arrows.filter((arrow) => passes(arrow, at));
     const limits = passing.map(({ from, to, fate }) => {
       const run = (fate === 'lost' ? bar : arrival) - departure;
-      const rowsToCross = Math.abs(at.row - from.row) - cross / rowHeight;
-      return (run * rowsToCross) / Math.abs(to.row - from.row) - 1.3 * cross;
+      const rowsToCross = Math.abs(at.row - from.row) - room / rowHeight;
+      return (run * rowsToCross) / Math.abs(to.row - from.row) - room;
     });
 
     const edge = -roundInset(metrics);
@@ -121,7 +124,14 @@ class Rounds {
   lateBar({ row, column }: Spot): LossBar {
     const bars = this.#earlyBars.get(column) ?? earlyBars(this.#cellRound(column));
     this.#earlyBars.set(column, bars);
-    return this.#barAt(column, bars.get(row) ?? AT_ARRIVAL);
+    const atEnd = { offset: this.#lateOffset(column), clearance: Number.POSITIVE_INFINITY };
+    return this.#barAt(column, bars.get(row) ?? atEnd);
+  }
+
+  /** Returns how far a bar at the end of a round is from the point of arrival. */
+  #lateOffset(column: number): number {
+    const hasBoundary = column < this.diagram.columns.length - 1;
+    return hasBoundary ? BOUNDARY_OFFSET * this.metrics.cross : 0;
   }
 
   #cellRound(column: number): CellRound {
@@ -133,7 +143,8 @@ class Rounds {
     const crashes = diagram.rows.map((_, row): Spot => ({ row, column, side: 'start' }));
     const delays = crashes.map((at) => (hasCrashAtStart(diagram, at) ? this.crashOffset(at) : 0));
     const startOf = ({ from }: Arrow): number => width - itemAt(delays, from.row);
-    return { arrows, width, rowHeight, usual: this.#usualBarPlace(column), startOf };
+    const usual = this.#usualBarPlace(column);
+    return { arrows, width, rowHeight, usual, lateOffset: this.#lateOffset(column), startOf };
   }
 
   #usualBarPlace(column: number): BarPlace {

@@ -34,7 +34,9 @@ function crashSymbol(geometry: Geometry, { at, changed }: Mark): readonly Item[]
   const centre = geometry.crash(at);
   const radius = geometry.metrics.cross;
   const size = 3 * radius;
-  const backing = geometry.isCrashInTheWay(at) ? [box(centre, size, size, radius, 'paper')] : [];
+  const backing = geometry.isCrashInTheWay(at)
+    ? [box(centre, size, size, radius / 2, 'paper')]
+    : [];
   const behind = changed ? [symbols.halo(centre, size, size)] : backing;
   return [...behind, symbols.cross(centre, radius)];
 }
