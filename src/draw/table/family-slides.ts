@@ -2,6 +2,7 @@ import { itemAt } from '../../support/collections/item-at.js';
 import { space, stack } from '../layout/arrange.js';
 import type { Block, Item, Room } from '../layout/figure.js';
 import { group, text } from '../layout/items.js';
+import { MIN_ROUND } from './page-sizes.js';
 import { type ChainTable, openingOf, sentenceOf, type TableCell } from './table.js';
 import { leftOf, type TableGrid, tableGrid, USUAL } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
@@ -71,8 +72,9 @@ function sizeOf({ head, tail }: FamilyLayout): number {
 
 /** Returns the layout with the most members that fit side by side, which are at least two. */
 function widestLayout(members: readonly TableCell[], width: number, row: number): FamilyLayout {
-  const processes = itemAt(members, 0).diagram.rows.length;
-  const minRound = Math.max(ROUND_WIDTH.min, ROUND_WIDTH.perProcess * processes);
+  const { rows, columns } = itemAt(members, 0).diagram;
+  const narrowest = columns.length > 1 ? MIN_ROUND : ROUND_WIDTH.min;
+  const minRound = Math.max(narrowest, ROUND_WIDTH.perProcess * rows.length);
   for (let size = Math.min(members.length, MEMBERS.max); size > 2; size--) {
     const layout = layoutOf(members, size, width, row);
     const isLegible = layout.grid.metrics.roundMin >= minRound;
