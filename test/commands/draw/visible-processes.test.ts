@@ -23,5 +23,5 @@ test('the slides for the plan and the contradiction show the highlighted process
   const look = '--format beamer --width 10cm --process-names a,b,c,d,e,f,g,h,Ivy,j,k';
   const { stdout } = await sameview(`draw -n 11 -f 0 --highlight p8 ${look}`);
   const overlays = stdout.split('\\only<').filter((it) => /The (plan|contradiction)/.test(it));
-  expect(overlays.map((overlay) => overlay.includes('{Ivy}'))).toEqual([true, true]);
+  expect(overlays.map((overlay) => overlay.includes('{Ivy}'))).toEqual([true, true, true]);
 });
