@@ -134,15 +134,15 @@ async function readBundled(
   return files;
 }
 
-/** A folder that one search has passed over is not skipped if the user has also named it. */
+/** A folder that one search has skipped is not reported if the user has also named it. */
 function withoutSearchedFolders(
   files: readonly FoundFile[],
   operands: readonly string[],
 ): readonly FoundFile[] {
   const searched = new Set(operands.map((operand) => resolve(operand)));
-  const wasPassedOver = (file: FoundFile): boolean =>
+  const wasSkipped = (file: FoundFile): boolean =>
     file.kind === 'skipped' && file.skipped.reason !== 'submodule';
-  return files.filter((file) => !(wasPassedOver(file) && searched.has(file.absolute)));
+  return files.filter((file) => !(wasSkipped(file) && searched.has(file.absolute)));
 }
 
 /**

@@ -16,7 +16,7 @@ function worksheet(line: string) {
 }
 
 const EXAM = '--exercises witness --format exam';
-const refusal = (reason: string) => ({ exit: 2, stderr: expect.stringContaining(reason) });
+const errorWith = (reason: string) => ({ exit: 2, stderr: expect.stringContaining(reason) });
 
 test('a new exam is for paper, and both the file and the terminal call it secret', async () => {
   const { stderr } = await worksheet(`${EXAM} -o ./q.tex`);
@@ -45,37 +45,39 @@ test.each([
   ['--points 1.25 -o ./q.tex', 'cannot count 1.25 points'],
   ['--variants 2', 'needs a file for each variant'],
 ])('%s is an error, and writes nothing', async (options, reason) => {
-  expect(await worksheet(`${EXAM} ${options}`)).toMatchObject(refusal(reason));
+  expect(await worksheet(`${EXAM} ${options}`)).toMatchObject(errorWith(reason));
   expect(readdirSync(folder)).toEqual([]);
 });
 
-test('an assignment for answers in files is refused, and stays as it is', async () => {
+test('an assignment for answers in files is rejected, and stays as it is', async () => {
   await worksheet('--exercises witness -o ./hw.md');
   const saved = read('hw.assignment.json');
   for (const line of ['./hw.assignment.json --format exam -o ./q.tex', `${EXAM} -o ./hw.tex`]) {
-    expect(await worksheet(line)).toMatchObject(refusal('for answers in files'));
+    expect(await worksheet(line)).toMatchObject(errorWith('for answers in files'));
   }
   expect(read('hw.assignment.json')).toBe(saved);
 });
 
 test('the file is protected as a key is', async () => {
   write('exam-2.tex', 'my own exam');
-  expect(await worksheet(`${EXAM} -o ./exam-2.tex`)).toMatchObject(refusal('is not a key'));
-  expect(await worksheet(`${EXAM} --variants 2 -o ./exam.tex`)).toMatchObject(refusal('not a key'));
+  expect(await worksheet(`${EXAM} -o ./exam-2.tex`)).toMatchObject(errorWith('is not a key'));
+  expect(await worksheet(`${EXAM} --variants 2 -o ./exam.tex`)).toMatchObject(
+    errorWith('not a key'),
+  );
   expect([read('exam-2.tex'), existsSync(join(folder, 'exam-1.tex'))]).toEqual([
     'my own exam',
     false,
   ]);
 
   await worksheet(`${EXAM} -o ./q.tex`);
-  expect(await worksheet('--format html --split ./')).toMatchObject(refusal('q.tex is a key'));
+  expect(await worksheet('--format html --split ./')).toMatchObject(errorWith('q.tex is a key'));
 });
 
 test.each([
   ['exam', '--format exam'],
   ['class.csv', '--roster class.csv'],
 ])('--class %s gets the hint %s', async (value, hint) => {
-  expect(await worksheet(`--class ${value}`)).toMatchObject(refusal(hint));
+  expect(await worksheet(`--class ${value}`)).toMatchObject(errorWith(hint));
 });
 
 test.each([
