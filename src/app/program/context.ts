@@ -4,9 +4,11 @@ import type { CommandHost } from '../../commands/framework/host/host.js';
 import { performOnStream } from '../../commands/framework/host/perform.js';
 import { STDIN } from '../../commands/framework/input/input.js';
 import { Sources } from '../../commands/framework/input/sources.js';
+import { filesForCopies } from '../../commands/framework/output/keep-replaced.js';
 import { type Printer, writeNote } from '../../commands/framework/output/write-answer.js';
 import { excerptAt } from '../../report/excerpt.js';
 import { PLAIN } from '../../report/style.js';
+import { once } from '../../support/collections/lazy.js';
 import { Reading } from '../../support/input/reading.js';
 import { allCodes } from '../topics.js';
 
@@ -33,7 +35,11 @@ export interface RunningCommand {
 export function contextOf(host: CommandHost, argv: readonly string[] = []): ProgramContext {
   const { stdout: _, stderr: __, ...system } = host;
   const sources = new Sources(host.files);
-  const printer = { host, sources, unbreakable: argv, startedAt: Date.now(), allCodes };
+  const backups = once(async () => {
+    const { Backups } = await import('../../commands/framework/output/backups.js');
+    return new Backups(filesForCopies(host));
+  });
+  const printer = { host, sources, unbreakable: argv, startedAt: Date.now(), allCodes, backups };
   const readings: ProgramContext['readings'][number][] = [];
   let optionRules = new OptionRules([]);
 

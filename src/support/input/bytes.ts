@@ -75,3 +75,7 @@ export class GrowingBuffer {
     return whole;
   }
 }
+
+export function isSameBytes(first: Uint8Array, second: Uint8Array): boolean {
+  return first.length === second.length && first.every((byte, index) => byte === second[index]);
+}

@@ -2,7 +2,9 @@ import type { Files } from '../../../commands/framework/host/files.js';
 import type { FileAccess } from '../../../topics/algorithms/cli.js';
 
 /** What each method does with the path that is its first argument. */
-const ACCESSES: Readonly<Record<Exclude<keyof Files, 'directory'>, FileAccess['kind']>> = {
+const ACCESSES: Readonly<
+  Record<Exclude<keyof Files, 'directory' | 'isInMemory'>, FileAccess['kind']>
+> = {
   status: 'read',
   realPath: 'read',
   read: 'read',

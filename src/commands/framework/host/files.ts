@@ -10,6 +10,8 @@ import { CommandError } from '../command-error.js';
 export interface Files {
   /** The base directory for relative paths. */
   readonly directory: string;
+  /** Set if the files are copies in memory, so that replacing one loses nothing. */
+  readonly isInMemory?: true;
   /** Follows symbolic links. */
   status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
   /** Resolves the symbolic links in a path that need not exist. Absent if there can be none. */

@@ -5,6 +5,7 @@ import { type Files, type FolderEntry, type ResultFile, type Sink, unwritable } 
 
 /** Files that exist only in memory. A folder exists if a file is in it. */
 export class MemoryFiles implements Files {
+  readonly isInMemory = true;
   /** Keyed by absolute path. */
   readonly contents = new Map<string, Uint8Array>();
   /** Files written by commands, keyed by the path as given, with forward slashes. */

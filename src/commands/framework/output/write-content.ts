@@ -4,21 +4,31 @@ import type { AsyncWork } from '../../../support/work.js';
 import { type Sink, unwritable } from '../host/files.js';
 import type { CommandHost } from '../host/host.js';
 import { perform } from '../host/perform.js';
+import type { Backups } from './backups.js';
+import { writeKeepingCopy } from './keep-replaced.js';
 
 /**
  * Writes content to a file, or to standard output for `-`.
+ * @param backups where a file with other contents is copied before it is replaced
+ * @returns the path of that copy, if there is one
  * @throws CommandError if it cannot be written, or is known not to fit on the disk
  */
 export async function writeOutput(
   host: CommandHost,
   path: string,
   content: Content | Uint8Array,
-): Promise<void> {
+  backups?: Backups,
+): Promise<string | undefined> {
   if (isChunked(content) && content.size) {
     await assertFits(host, path, content.size);
   }
+
   const produce = (sink: Sink): Promise<void> => writeContent(host, sink, content);
+  if (backups) {
+    return writeKeepingCopy(host.files, backups, path, produce);
+  }
   await (path === '-' ? produce(host.stdout) : host.files.write(path, produce));
+  return undefined;
 }
 
 /** Writes content to a sink. A text in chunks shows its progress, and stops on Ctrl-C. */

@@ -3,7 +3,7 @@ import { CommandError } from '../../../../commands/framework/command-error.js';
 import type { Files } from '../../../../commands/framework/host/files.js';
 import { Backups } from '../../../../commands/framework/output/backups.js';
 import { bytesToReplace } from '../../../../commands/framework/output/regular-files.js';
-import { bytesOf } from '../../../../support/input/bytes.js';
+import { bytesOf, isSameBytes } from '../../../../support/input/bytes.js';
 import { backUp, copyWithRecord } from '../backup.js';
 
 /** A file that `grade` writes. */
@@ -105,8 +105,4 @@ export class Guard {
   #homeOutside(path: string): string {
     return this.table === undefined ? join(dirname(path), '..') : dirname(this.table);
   }
-}
-
-function isSameBytes(first: Uint8Array, second: Uint8Array): boolean {
-  return first.length === second.length && first.every((byte, index) => byte === second[index]);
 }

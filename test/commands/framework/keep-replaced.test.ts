@@ -1,0 +1,89 @@
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { MemoryFiles } from '../../../src/commands/framework/host/memory-files.js';
+import { Backups } from '../../../src/commands/framework/output/backups.js';
+import { writeKeepingCopy } from '../../../src/commands/framework/output/keep-replaced.js';
+import { sameview } from '../../app/cli/sameview.js';
+import { emptyFolder, writerIn } from '../../folder.js';
+
+const folder = emptyFolder();
+const write = writerIn(folder);
+const hidden = join(folder, '.sameview-backups');
+const MINE = '# my own work\n';
+const read = (path: string) => readFileSync(path, 'utf8');
+
+test.each([
+  ['generate -n 3 -f 1 -o', 'mine.chain'],
+  [`expand 'α^0 ≈ α^3' -n 3 -f 1 -o`, 'mine.chain'],
+  ['solve -n 3 -f 1 --algorithm', 'mine.ts'],
+  ['solve -n 3 -f 1 --chain', 'mine.chain'],
+  ['draw -n 3 -f 1 -o', 'figure.tex'],
+  ['worksheet --seed 1 --edition 4 -o', 'exam.tex'],
+])('"%s %s" keeps one copy of what it replaces', async (line, name) => {
+  const path = write(name, MINE);
+  const copy = join(hidden, '1', name);
+
+  const first = await sameview(`${line} ${path}`);
+  expect(first.exit).toBe(0);
+  expect(first.stderr).toContain(`note: the previous ${path} is saved as ${copy}\n`);
+  expect(read(copy)).toBe(MINE);
+  expect(read(path)).not.toBe(MINE);
+
+  const second = await sameview(`${line} ${path}`);
+  expect(second.stderr).not.toContain('previous');
+  expect(readdirSync(hidden).sort()).toEqual(['.gitignore', '1']);
+});
+
+test('a file of 1 MiB is copied, but not a larger or an empty one, or a picture', async () => {
+  await sameview(`generate -n 3 -f 1 -o ${write('large.chain', '#'.repeat(2 ** 20 + 1))}`);
+  await sameview(`generate -n 3 -f 1 -o ${write('empty.chain', '')}`);
+  await sameview(`draw -n 3 -f 1 -o ${write('figure.svg', MINE)}`);
+  expect(existsSync(hidden)).toBe(false);
+
+  await sameview(`generate -n 3 -f 1 -o ${write('limit.chain', '#'.repeat(2 ** 20))}`);
+  expect(readdirSync(join(hidden, '1'))).toEqual(['limit.chain']);
+});
+
+test('a read-only file is still refused, and gets no copy', async () => {
+  const path = write('mine.chain', MINE);
+  chmodSync(path, 0o444);
+
+  const { exit, stderr } = await sameview(`generate -n 3 -f 1 -o ${path}`);
+  expect([exit, read(path), existsSync(hidden)]).toEqual([2, MINE, false]);
+  expect(stderr).toContain('it is read-only');
+});
+
+test('if the copy fails, the file stays as it is', async () => {
+  const path = write('mine.chain', MINE);
+  writeFileSync(hidden, 'not a folder');
+
+  const { exit, stderr } = await sameview(`generate -n 3 -f 1 -o ${path}`);
+  expect([exit, read(path)]).toEqual([2, MINE]);
+  expect(stderr).toContain(`cannot write ${hidden}`);
+  expect(readdirSync(folder).sort()).toEqual(['.sameview-backups', 'mine.chain']);
+});
+
+test('a search of the folder passes over the copies in silence', async () => {
+  const path = write('mine.chain', 'sameview/chain 1\nn=3 f=1\n000\n~p0 111\n');
+  await sameview(`generate -n 3 -f 1 -o ${path}`);
+
+  for (const command of ['check', 'verify']) {
+    const { exit, stdout, stderr } = await sameview(`${command} ${folder}`);
+    expect(exit).toBe(0);
+    expect(stdout + stderr).not.toContain('backups');
+  }
+});
+
+test('there is a copy exactly if the chunks differ from the previous contents', async () => {
+  const text = fc.string({ unit: fc.constantFrom('a', 'α'), maxLength: 3 });
+  const property = fc.asyncProperty(text, fc.array(text, { maxLength: 3 }), async (old, chunks) => {
+    const files = new MemoryFiles([['mine.chain', old]]);
+    const copy = await writeKeepingCopy(files, new Backups(files), 'mine.chain', async (sink) => {
+      for (const chunk of chunks) await sink.write(chunk);
+    });
+    expect(copy !== undefined).toBe(chunks.join('') !== old);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
+});
