@@ -1,8 +1,10 @@
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
+import { nounOf } from '../../proof/verdict/goal.js';
 import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import { describeFault, describeProven } from '../../report/chain/check-answer.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { describeSketch } from '../../report/chain/sketch.js';
+import { withSentenceInHint } from '../../support/input/diagnostic.js';
 import type { InputFile } from '../framework/input/input.js';
 import type { CheckerDescription } from './checker-answer.js';
 import type { CheckGoal } from './goal.js';
@@ -14,7 +16,7 @@ export function describeChain(
   checked: Exclude<CheckedChain, RejectedChain>,
   verdict: FinalVerdict,
   goal: CheckGoal,
-  { why, hints, hasGoals = false }: CheckerSettings,
+  { why, hints, hasGoals = false, inductionPointer }: CheckerSettings,
 ): CheckerDescription {
   const { statements, first } = checked;
 
@@ -28,10 +30,14 @@ export function describeChain(
       const decision = { kind: 'accepted', model: checked.model, statements, proven } as const;
       return { ...description, decision };
     }
-    case 'sketch':
-      return describeSketch(file.name, checked.sketch, verdict, { statements, why, hints });
-    case 'undecided':
-      return describeFault({ kind: 'incomplete', file: file.name, diagnostic: checked.diagnostic });
+    case 'sketch': {
+      const wording = { statements, why, hints, noun: nounOf(goal), inductionPointer };
+      return describeSketch(file.name, checked.sketch, verdict, wording);
+    }
+    case 'undecided': {
+      const diagnostic = withSentenceInHint(checked.diagnostic, inductionPointer);
+      return describeFault({ kind: 'incomplete', file: file.name, diagnostic });
+    }
   }
 }
 

@@ -2,6 +2,7 @@ import { type Diagnosis, diagnosisOf } from '../../proof/advice/diagnosis.js';
 import { checkAgain } from '../../proof/check/check-again.js';
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
 import { isForbiddenGap, positionOf } from '../../proof/faults/faults.js';
+import { nounOf } from '../../proof/verdict/goal.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { Input } from '../../support/input/input.js';
 import { Reading } from '../../support/input/reading.js';
@@ -70,8 +71,9 @@ async function blameOption(
 /** Blames a range of sizes if the chain's executions have the inputs for one other size. */
 async function blameFixedSize(
   { shown, diagnostics: [diagnostic] }: Diagnosis,
-  { rangeN }: CheckGoal,
+  goal: CheckGoal,
 ): Promise<Blame | undefined> {
+  const { rangeN } = goal;
   const { source } = shown;
   const size = misfitLengthIn(shown);
   if (rangeN === undefined || source === undefined || size === undefined) {
@@ -88,7 +90,7 @@ async function blameFixedSize(
 
   const message = `this chain is only for n=${size}, but the range includes n=${rangeN}`;
   const hint =
-    `use -n ${size} for the file as it is, or write its executions in terms of n, ` +
+    `use -n ${size} for the ${nounOf(goal)} as it is, or write its executions in terms of n, ` +
     'as in 0^n or α^n';
   return { diagnostic: { ...diagnostic, message, hint }, summary: 'the chain is for another size' };
 }

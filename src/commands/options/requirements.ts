@@ -2,13 +2,13 @@ import type { Model } from '../../kernel/model/model.js';
 import { defaultRounds } from '../../model/failures/whole-bound.js';
 import type { ModelOrigins } from '../../proof/requirements/model-hint.js';
 import type { ChainRequirements } from '../../proof/requirements/requirements.js';
-import { type Goal, isPartEnough } from '../../proof/verdict/goal.js';
+import { type Goal, isPartEnough, nounOf, type TextNoun } from '../../proof/verdict/goal.js';
 import { modelOf, type StatedModel } from '../model/model-of.js';
 import { type QuestionOptions, requiredProblem } from '../model/question.js';
 
 /** The model and the problem with which a command reads a chain file, as `check` does. */
 export function modelRequirements(
-  options: QuestionOptions & StatedModel & Pick<Goal, 'asksFor'>,
+  options: QuestionOptions & StatedModel & Pick<Goal, 'asksFor' | 'isQuoted'>,
 ): ChainRequirements {
   const leavesRoundsOpen = !isPartEnough(options) && options.rounds === undefined;
   const problem = requiredProblem(options);
@@ -20,7 +20,7 @@ export function modelRequirements(
     model,
     ...(asksOnlyRounds && { asksOnlyRounds }),
     problem,
-    origins: originsOf(options),
+    origins: originsOf(options, nounOf(options)),
     allowsFewerRounds: true,
     ...(options.processes !== undefined && { replacesN: true }),
     ...(leavesRoundsOpen && { leavesRoundsOpen }),
@@ -46,7 +46,10 @@ function requiredModel(
 }
 
 /** The rounds default to f, and any option for the model asks about crashes and two values. */
-function originsOf({ processes, faulty, rounds, failures, values }: StatedModel): ModelOrigins {
+function originsOf(
+  { processes, faulty, rounds, failures, values }: StatedModel,
+  noun: TextNoun,
+): ModelOrigins {
   const given = {
     '-f': faulty,
     '-n': processes,
@@ -65,5 +68,6 @@ function originsOf({ processes, faulty, rounds, failures, values }: StatedModel)
     rounds: originOf('--rounds'),
     failures: originOf('--failures'),
     values: originOf('--values'),
+    noun,
   };
 }

@@ -42,9 +42,14 @@ export async function openFileOrChain(
   return { path: '-', name, quoted, input, isFragment: isFragment(input) };
 }
 
+/** Whether an input is the text of an argument, and neither a file nor standard input. */
+export function isQuoted({ path, name }: InputFile): boolean {
+  return path === '-' && name !== STDIN;
+}
+
 /** Whether an input is a chain in quotes that could not be a file, so that no line can be added. */
-export function isQuotedFragment({ name, isFragment = false }: InputFile): boolean {
-  return isFragment && name !== STDIN;
+export function isQuotedFragment(file: InputFile): boolean {
+  return file.isFragment === true && isQuoted(file);
 }
 
 const EXTENSION_OR_SLASH = /\.\w+$|\//;

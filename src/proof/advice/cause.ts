@@ -20,6 +20,8 @@ export interface FaultCause {
   readonly toRestore?: readonly number[];
   /** Whether the planner can add the lines that the hint asks for, one at a time. */
   readonly hasNextLine?: boolean;
+  /** Set if the text needs another argument, for which the commands offer a starter. */
+  readonly needsInduction?: true;
   /** Set if no other edit can help, so that any guess would lead away from the proof. */
   readonly isBeyondFix?: true;
 }

@@ -167,7 +167,7 @@ export async function fewerRoundsCause(draft: FaultyDraft): Promise<FaultCause |
     `new proof, not a fix. Start in the last round: let p${checked.first} crash in round ` +
     `${model.rounds}, and remove its messages one at a time. Before a process misses a message ` +
     'in an earlier round, silence it in the next one. A proof with lemmas does this for every f';
-  return { hint, isBeyondFix: true };
+  return { hint, isBeyondFix: true, needsInduction: true };
 }
 
 /** Checks the text as if its model had this number of rounds. */

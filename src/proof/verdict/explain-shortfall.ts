@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import { count } from '../../support/text/count.js';
+import type { TextNoun } from './goal.js';
 import type { Shortfall } from './judge.js';
 
 /** A shortfall that no further link can remove. The description of a chain covers the others. */
@@ -12,20 +13,20 @@ export function isLasting(shortfall: Shortfall): shortfall is LastingShortfall {
 export const SKIPPED_PROOF = 'this looks like another proof, but it was skipped and not checked';
 
 /** Puts a shortfall into words. The hint names no options, because pages and editors have none. */
-export function explainShortfall(shortfall: LastingShortfall): Diagnostic {
+export function explainShortfall(shortfall: LastingShortfall, noun: TextNoun = 'file'): Diagnostic {
   switch (shortfall.kind) {
     case 'second-proof': {
       const hint = 'put each proof in a file of its own, or start these lines with #';
       return diagnosticOf('claim.skipped', shortfall.at, SKIPPED_PROOF, hint);
     }
     case 'trivial':
-      return diagnosticOf('claim.few-rounds', undefined, `this file ${predicateOf(shortfall)}`);
+      return diagnosticOf('claim.few-rounds', undefined, `this ${noun} ${predicateOf(shortfall)}`);
     case 'rounds': {
       const hint =
         shortfall.required === Infinity
           ? 'with n ≤ 3f, the whole bound for Byzantine failures needs a proof with windows'
           : `write the proof for rounds=${shortfall.required}`;
-      const message = `this file ${predicateOf(shortfall)}`;
+      const message = `this ${noun} ${predicateOf(shortfall)}`;
       return diagnosticOf('claim.few-rounds', undefined, message, hint);
     }
     case 'deadline': {

@@ -27,6 +27,8 @@ export interface Goal {
    * question itself, so it is not expected to prove the bound, and it is nobody's draft.
    */
   readonly isFragment?: boolean | undefined;
+  /** Whether the text is itself an argument on the command line, and so is in no file. */
+  readonly isQuoted?: boolean | undefined;
 }
 
 /**
@@ -58,4 +60,11 @@ export function isPartEnough({ asksFor }: Pick<Goal, 'asksFor'>): boolean {
 /** The rounds that the user has chosen, in place of those of the whole bound. */
 export function chosenRounds({ rounds, hasInferredRounds }: Goal): number | undefined {
   return hasInferredRounds ? undefined : rounds;
+}
+
+/** What advice calls the text that is checked. */
+export type TextNoun = 'file' | 'chain';
+
+export function nounOf({ isQuoted }: Pick<Goal, 'isQuoted'> = {}): TextNoun {
+  return isQuoted ? 'chain' : 'file';
 }

@@ -3,7 +3,7 @@ import type { Accepted } from '../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
-import { failureFields } from '../../model/failures/adversary.js';
+import { failureFields, failuresName } from '../../model/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../model/failures/bounds.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { briefExecution } from '../../model/notation/notation.js';
@@ -15,7 +15,11 @@ import {
   whyForced,
 } from '../../model/problem/describe.js';
 import { deadlineWithin } from '../../model/problem/problem.js';
-import { type ProblemQuestion, statedProblem } from '../../model/problem/question.js';
+import {
+  isPlainConsensus,
+  type ProblemQuestion,
+  statedProblem,
+} from '../../model/problem/question.js';
 import type { SizeRange } from '../../model/size-range.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { AcceptedLong, Merged } from '../../proof/check/shard/merge.js';
@@ -116,6 +120,20 @@ export function askedModel({ model, question }: Pick<ProvenChain, 'model' | 'que
 /** Why the verdict on a chain for crashes may speak of Byzantine failures. */
 export function byzantineCorollary({ question }: Pick<ProvenChain, 'question'>): readonly string[] {
   return question?.isByzantine ? [CRASH_IS_BYZANTINE] : [];
+}
+
+/** Why the verdict on consensus with n = f+1 names one round fewer than the theorem does. */
+export function whyOneRoundFewer(proven: ProvenChain): readonly string[] {
+  const model = askedModel(proven);
+  const { n, f, rounds, problem } = model;
+  const isTextbook = failuresName(model) === 'crash' && (!problem || isPlainConsensus(problem));
+  if (!isTextbook || n !== f + 1 || rounds !== f - 1 || !provesBound(proven)) {
+    return [];
+  }
+  return [
+    'With n = f+1, the bound rules out f−1 rounds and not f, because a disagreement needs two ' +
+      'correct processes, so at most f−1 others can crash.',
+  ];
 }
 
 /** The argument for a verdict, one sentence per line. */

@@ -7,6 +7,8 @@ export interface ProofDescription {
   readonly text: (screen: VerdictScreen) => string;
   readonly data: ProofDetails;
   readonly findings: readonly Finding[];
+  /** A sentence for the end of the hint, if the proof rules out too few rounds. */
+  readonly roundsAdvice?: string | undefined;
 }
 
 /** A screen, and the word that starts the verdict's line. */

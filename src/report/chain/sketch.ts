@@ -3,6 +3,7 @@ import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { Hints } from '../../proof/faults/explain-fault.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
 import { lastingReason } from '../../proof/verdict/explain-shortfall.js';
+import type { TextNoun } from '../../proof/verdict/goal.js';
 import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import { length } from '../../similarity/chain/derivation.js';
 import type { FilledGap, Sketch } from '../../similarity/connect/fill-gaps.js';
@@ -24,33 +25,37 @@ import { breakOffSentence, readingLines, statementsData } from './statements.js'
 /** The maximum number of gaps that the text lists. JSON has all of them. */
 const MAX_LISTED = 20;
 
+interface SketchWording {
+  readonly statements?: StatementsSummary | undefined;
+  readonly why?: true | undefined;
+  readonly hints?: Hints;
+  readonly noun?: TextNoun;
+  /** A sentence that leads to a proof with lemmas. It comes before the advice to expand. */
+  readonly inductionPointer?: string | undefined;
+}
+
 /** Describes a sketch whose gaps were filled and checked. It never claims the bound. */
 export function describeSketch(
   file: string,
   sketch: Sketch,
   verdict: FinalVerdict,
-  {
-    statements,
-    why,
-    hints = 'few',
-  }: {
-    readonly statements?: StatementsSummary | undefined;
-    readonly why?: true | undefined;
-    readonly hints?: Hints;
-  } = {},
+  { statements, why, hints = 'few', noun = 'file', inductionPointer }: SketchWording = {},
 ): ProofDescription {
   const { model, links, start, end, gaps } = sketch;
   const [result, ...meaning] = [
-    ...sketchConclusion(sketch, verdict),
+    ...sketchConclusion(sketch, verdict, noun),
     ...breakOffSentence(statements, hints),
     ...(why ? readingLines(statements) : []),
   ];
   const conclusion = [result, ...meaning].join(' ');
+  const remedies = inductionPointer
+    ? `${inductionPointer}.\nOr run "sameview expand" on the ${noun} to write out every link.`
+    : `Run "sameview expand" on the ${noun} to write out every link.`;
   return {
     text: (screen) =>
       verdictHead(file, screen) +
       `${[result.slice(0, -1), ...meaning].join('\n')}\n` +
-      (hints === 'all' ? gapsText(sketch, screen.style) : ''),
+      (hints === 'all' ? `${gapsText(sketch, screen.style)}\n${remedies}\n` : ''),
     data: {
       file,
       claim: 'similar',
@@ -79,14 +84,14 @@ function gapsText(sketch: Sketch, style: Style): string {
     .slice(0, MAX_LISTED)
     .map((it) => [`line ${it[0]!.at.line}`, it[0]!.ends.join(' ≈ '), filledLinksText(it)]);
   const more = written.length > MAX_LISTED ? `  … and ${written.length - MAX_LISTED} more\n` : '';
-  const remedy = 'Run "sameview expand" on the file to write out every link.';
-  return `\n${columns(rows, style)}${more}\n${remedy}\n`;
+  return `\n${columns(rows, style)}${more}`;
 }
 
 /** The verdict on a sketch in sentences: what it lacks, and what it would prove. */
 export function sketchConclusion(
   sketch: Sketch,
   verdict: FinalVerdict,
+  noun: TextNoun = 'file',
 ): readonly [result: string, ...meaning: string[]] {
   const { model, first, links, start, end } = sketch;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
@@ -98,7 +103,7 @@ export function sketchConclusion(
     `Written out, the sketch's ${groupedCount(links, 'link')} from ${from} to ${to} would ` +
       `${hasEnds && !reason ? '' : 'not yet '}prove the lower bound.`,
     ...(hasEnds ? [] : [adviceOnEnds(sketch)]),
-    ...(reason ? [`This file ${reason}.`] : []),
+    ...(reason ? [`This ${noun} ${reason}.`] : []),
     ...validityRemarks(sketch, first),
   ];
 }

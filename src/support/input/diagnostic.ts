@@ -90,3 +90,16 @@ export function variablesText(variables: Readonly<Record<string, number>>): stri
     .map(([variable, value]) => `${variable}=${value}`)
     .join(', ');
 }
+
+/** Adds a sentence, if there is one, to the end of a diagnostic's hint. */
+export function withSentenceInHint<D extends Diagnostic>(
+  diagnostic: D,
+  sentence: string | undefined,
+): D {
+  if (sentence === undefined) {
+    return diagnostic;
+  }
+  const { hint } = diagnostic;
+  const separator = /[.?]$/.test(hint ?? '') ? ' ' : '. ';
+  return { ...diagnostic, hint: hint ? `${hint}${separator}${sentence}` : sentence };
+}

@@ -62,7 +62,7 @@ test('a generated chain for another question, or between other ends, is not veri
 
 test('the options of check cannot weaken it, and a misspelled option is an error', async () => {
   const options = { n: 3, f: 1, claim: 'similar', allowGaps: true };
-  expect((await verify('000 ≈ 111', options)).verdict).toBe('rejected');
+  expect((await verify('000 ≈ 111', options)).verdict).toBe('unfinished');
 
   const misspelled = { n: 3, f: 1, round: 2 };
   expect((await verify(generate({ n: 3, f: 1 }), misspelled)).verdict).toBe('invalid');

@@ -1,8 +1,8 @@
-import { extname } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { pathsOf } from '../../../commands/framework/declare/option.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { exists, type Files } from '../../../commands/framework/host/files.js';
+import { unusedName } from '../../../commands/framework/output/unused-name.js';
 
 /* No hint may suggest a command that overwrites a file which the user did not name as an output. */
 
@@ -25,15 +25,6 @@ export async function overwritesOther(
     if (kind === 'output' && !isOwn && (await exists(files, value))) return true;
   }
   return false;
-}
-
-/** A name for an output in a hint: `domino.svg`, or `domino-2.svg` if that exists, and so on. */
-async function unusedName(files: Files, name: string): Promise<string> {
-  const extension = extname(name);
-  const stem = name.slice(0, name.length - extension.length);
-  let unused = name;
-  for (let i = 2; await exists(files, unused); i++) unused = `${stem}-${i}${extension}`;
-  return unused;
 }
 
 /** One of sameview's own example commands, with a new name for each output that exists. */
