@@ -1,5 +1,4 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { TextNoun } from '../verdict/goal.js';
 
 /**
  * For each field of a model: the option that sets it, and what the user typed to require it. `noun`
@@ -7,7 +6,7 @@ import type { TextNoun } from '../verdict/goal.js';
  */
 export type ModelOrigins = Readonly<
   Record<Exclude<keyof Model, 'problem'>, { readonly option: string; readonly requiredBy: string }>
-> & { readonly noun: TextNoun };
+> & { readonly noun: string };
 
 /**
  * Says who requires a field such as `f=2`, and how to make the file and the question agree.

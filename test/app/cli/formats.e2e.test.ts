@@ -94,7 +94,9 @@ describe.each(files)('given the input file $name', ({ format, path }) => {
 
   test.each(COMMANDS)('%s reads the file, or names the command that can', async (command) => {
     const text = await answer(command, path);
-    if (readBy.includes(command) || (command.endsWith('--log') && !isDeclared))
+    // `scenarios` replays a proof with `check`.
+    const isReplayed = command === 'scenarios' && readBy.includes('check');
+    if (readBy.includes(command) || isReplayed || (command.endsWith('--log') && !isDeclared))
       return expect(text).not.toContain('format.other');
     expect(text).toContain(`format.other: this is ${title}\n`);
     expect(readBy).toContain(named(text, path));

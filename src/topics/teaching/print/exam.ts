@@ -35,7 +35,8 @@ const MAX_HEIGHT = 560;
 const KEEP_TOGETHER = [
   '\\def\\sameviewneed#1#2{\\par\\penalty0',
   '  \\ifdim\\dimexpr#1\\baselineskip+#2pt\\relax<\\textheight',
-  '    \\ifdim\\dimexpr#1\\baselineskip+#2pt\\relax>\\dimexpr\\pagegoal-\\pagetotal\\relax\\newpage\\fi',
+  '    \\ifdim\\dimexpr#1\\baselineskip+#2pt\\relax>\\dimexpr\\pagegoal-\\pagetotal\\relax',
+  '      \\newpage\\fi',
   '  \\fi}%',
 ];
 
@@ -67,7 +68,8 @@ export function examQuestions(sheet: Worksheet, style: SheetStyle): string {
   const points = count(sumOf(tasks.map((task) => task.points)), 'point');
   return [
     `${SECRET_NOTICE}, which the class option "answers" prints.`,
-    `% It has ${count(tasks.length, 'question')} with ${points}, for \\documentclass[addpoints]{exam}.`,
+    `% It has ${count(tasks.length, 'question')} with ${points}, ` +
+      'for \\documentclass[addpoints]{exam}.',
     '% Load the package tikz, and \\input this file inside the environment "questions".',
     ...KEEP_TOGETHER,
     ...definitionLines(sheet, style, draw(example ? [example] : [])),
@@ -78,7 +80,7 @@ export function examQuestions(sheet: Worksheet, style: SheetStyle): string {
   ].join('\n');
 }
 
-/** Lays out the pictures of one question. The first one has the legend, if none of them needs it. */
+/** Lays out the pictures of one question. The first has the legend, if none of them needs it. */
 function drawBlocks(
   blocks: readonly SheetBlock[],
   { texts }: Worksheet,

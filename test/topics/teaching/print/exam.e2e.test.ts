@@ -8,7 +8,7 @@ import { latexWithExamClass, tool } from '../../../tool.js';
 const folder = emptyFolder();
 const write = writerIn(folder);
 
-const MANUAL = readFileSync(`${ROOT}docs/worksheets.md`, 'utf8');
+const MANUAL = readFileSync(`${ROOT}docs/worksheets.md`, 'utf8').replaceAll(' \\\n  ', ' ');
 const [, HOST = ''] = /^```latex\n(.*?)^```/ms.exec(MANUAL) ?? [];
 const [, COMMAND = ''] = /^sameview (worksheet .* --format exam .*)$/m.exec(MANUAL) ?? [];
 
