@@ -131,6 +131,19 @@ export class Assignments {
     }
   }
 
+  /**
+   * Whether any assignment satisfies the constraints.
+   * @throws LimitReached if there are too many to try
+   */
+  exist(constraints: Constraints): boolean {
+    for (const assignment of this.of(constraints)) {
+      if (assignment) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The values to try for each variable. */
   #rangesOf({ variables, conditions, patterns }: Constraints): readonly (readonly number[])[] {
     this.capped = [];

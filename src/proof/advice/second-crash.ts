@@ -1,15 +1,12 @@
 import { codeOf } from '../faults/faults.js';
 import { type FaultyDraft, replacing } from '../fix/draft.js';
 import type { FaultCause } from './cause.js';
+import { collidingCrashesCause } from './colliding-crashes.js';
 import { removingCrash, type WrittenCrash, writtenCrashes } from './written-crashes.js';
 
 /** An execution has two crashes of one process. The later one can go, or both can be merged. */
-export function secondCrashCause({
-  fault,
-  terms,
-  failing,
-  at,
-}: FaultyDraft): FaultCause | undefined {
+export function secondCrashCause(draft: FaultyDraft): FaultCause | undefined {
+  const { fault, terms, failing, at } = draft;
   const isCrashedTwice = codeOf(fault) === 'execution.crashed-twice';
   const lacksInstance = fault.kind === 'unreadable' && fault.lacksInstance;
   if (!isCrashedTwice && !lacksInstance) return undefined;
@@ -19,7 +16,9 @@ export function secondCrashCause({
     ? [terms[failing]!]
     : terms.filter(({ body }) => body.line === at.line);
   const [pair] = suspects.flatMap((term) => repeatedCrashes(writtenCrashes(term)));
-  if (pair === undefined) return undefined;
+  if (pair === undefined) {
+    return isCrashedTwice ? collidingCrashesCause(draft) : undefined;
+  }
 
   const [one, other] = pair;
   if (one.round.text === other.round.text) return mergedCrashes(one, other);

@@ -41,8 +41,10 @@ function suspectLines(
   // A wrong execution may still be similar to the one before it, so the next link fails instead.
   if (!checked.statements) return upwards.slice(0, 2);
   if (statements.length === 0) return upwards;
-  const linesOf = (statement: ChainStatement): readonly number[] =>
-    body.filter((it) => isOnLine(statement, it));
+  const linesOf = (statement: ChainStatement): readonly number[] => [
+    ...body.filter((it) => isOnLine(statement, it)),
+    ...statement.clauses.map(({ line }) => line.number).toReversed(),
+  ];
   const failing = statements.filter((it) => isOnLine(it, at.line));
   const near = [
     ...upwards.slice(0, 1),

@@ -46,7 +46,7 @@ export interface ChainBody<Result> {
   readonly mayStandAlone: boolean;
   readonly fastPath?: FastPath<Result>;
   /** Takes the terms of a line, or the reason why it has none. A result stops the reading. */
-  add(line: Iterable<ParsedTerm> | Unreadable): Result | Invalid | undefined;
+  add(terms: Iterable<ParsedTerm> | Unreadable, line: TextLine): Result | Invalid | undefined;
   comment?(text: string): void;
   /** Takes the number of a line that only closes a displayed formula, as `\]` does. */
   closeFormula?(line: number): void;
@@ -124,7 +124,7 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   line(line: TextLine): Result | Invalid | undefined {
     const body = this.#bodyAt(line.number);
     if (FORMULA_END.test(line.text)) body.closeFormula?.(line.number);
-    return body.add(this.#parseLeniently(line, body));
+    return body.add(this.#parseLeniently(line, body), line);
   }
 
   joiner(): LineJoiner<Result> {

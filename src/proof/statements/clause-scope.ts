@@ -32,7 +32,7 @@ export const OWN_LINE = 'write each clause on the line of every statement that i
 
 /**
  * Takes the first reading that holds: with the clauses that the statement was given, with only its
- * own ones, or under its heading. Records a guess if it holds only thanks to a doubtful clause.
+ * own ones, or with the one above. Records a guess if it holds only thanks to a doubtful clause.
  */
 export function* settleScope(
   written: ChainStatement,
@@ -44,8 +44,7 @@ export function* settleScope(
   const alone = withOwnClauses(statement, layout);
   const others = [...statement.conditions, ...statement.inherited];
   const borrowed = others.filter((it) => !alone.conditions.includes(it));
-  const heading = layout.headingOf(statement);
-  const headed = onFreeVariables(heading?.conditions ?? [], alone);
+  const headed = borrowedFromAbove(alone, layout);
   const mayRequireMore = alone.conditions.length < statement.conditions.length;
   if (!mayRequireMore && !(yield* narrows([...borrowed, ...headed], alone, trials)))
     return { list: given };
@@ -54,10 +53,8 @@ export function* settleScope(
   const underHeading = headed.length > 0 ? yield* trials.of({ ...alone, inherited: headed }) : own;
   const holding = [...new Set([asGiven, own, underHeading])].filter((it) => it.verdict === 'holds');
   const isKept = asGiven.verdict === 'holds' || holding.length === 0;
-  const isCertain =
-    own.verdict === 'holds' || (heading?.isCertain && underHeading.verdict === 'holds');
   const [needed] = isKept ? borrowed : headed;
-  if (needed && !isCertain && (holding.length > 0 || asGiven.verdict === 'unknown'))
+  if (needed && own.verdict !== 'holds' && (holding.length > 0 || asGiven.verdict === 'unknown'))
     trials.reading.guess(borrowingGuess(statement, needed, own));
   return { list: isKept ? given : holding[0]!.lists[0]!, widest: widestOf(holding, own) };
 }
@@ -67,14 +64,16 @@ export function withOwnClauses(statement: ChainStatement, layout: ClauseLayout):
   return { ...statement, conditions, inherited: [] };
 }
 
-/** A heading never narrows a variable that a clause of the statement names. */
-function onFreeVariables(
-  conditions: readonly ClauseCondition[],
+/** A clause without a block never narrows a variable that the statement's own clause names. */
+function borrowedFromAbove(
   statement: ChainStatement,
+  layout: ClauseLayout,
 ): readonly ClauseCondition[] {
-  const named = variablesOf(statement.conditions);
+  const named = variablesOf(statement.conditions.filter((it) => !layout.isInHeading(it)));
   const isFree = (variable: string): boolean => !named.includes(variable);
-  return applicable(conditions, statement).filter((it) => it.variables.some(isFree));
+  return applicable(layout.conditionsAbove(statement), statement).filter((it) =>
+    it.variables.some(isFree),
+  );
 }
 
 /** Whether some conditions may exclude an instance of a statement. */

@@ -21,17 +21,12 @@ interface Row {
   readonly clauseAbove: Row | undefined;
 }
 
-/** A clause on lines of its own above one or more statements. */
-export interface ClauseHeading {
-  readonly conditions: readonly ClauseCondition[];
-  /** Whether all of it clearly applies, because the statement is indented below it. */
-  readonly isCertain: boolean;
-}
-
 /** What the arrangement of a file's lines says about the statement that a clause is meant for. */
 export class ClauseLayout {
   readonly #rows: Row[] = [];
   readonly #byLine = new Map<number, Row>();
+  /** The lines of the clauses that have a block, and so leave no doubt about their statements. */
+  readonly #headings = new Set<number | undefined>();
   #lastLine = 0;
   /** The number of lines since then that are neither blank nor have terms. */
   #otherLines = 0;
@@ -59,6 +54,14 @@ export class ClauseLayout {
     this.#otherLines = 0;
   }
 
+  addHeading({ line }: ParsedTerm): void {
+    this.#headings.add(line.number);
+  }
+
+  isInHeading({ line }: ClauseCondition): boolean {
+    return this.#headings.has(line);
+  }
+
   #distanceTo({ line }: ParsedTerm): number {
     const between = line.number - this.#lastLine - 1;
     if (between > this.#otherLines || titleOf(line) !== undefined) return DISTANCE.blankLine;
@@ -66,14 +69,17 @@ export class ClauseLayout {
   }
 
   /**
-   * Whether a condition can only be meant for this statement: it is on one of its lines, or stands
-   * alone next to it and no other. Any other one is borrowed, like this one by the first line:
+   * Whether a statement's condition is clearly meant for it: it is in a heading, on one of its
+   * lines, or alone next to it and no other. Any other is borrowed, like this by the first line:
    *
    *     α_j^i ~ β_j^i
    *     β_j^i ~ β_{j-1}^i for j = n-1
    */
-  isOwn({ line }: ClauseCondition, statement: ChainStatement): boolean {
-    const row = this.#byLine.get(line!)!;
+  isOwn(condition: ClauseCondition, statement: ChainStatement): boolean {
+    if (this.isInHeading(condition)) {
+      return true;
+    }
+    const row = this.#byLine.get(condition.line!)!;
     const [first, last] = this.#endsOf(statement);
     if (first.index <= row.index && row.index <= last.index) return true;
     if (!row.isClause) return false;
@@ -84,21 +90,18 @@ export class ClauseLayout {
   }
 
   /**
-   * The clause above a statement in its paragraph, unless that clearly ends another statement:
+   * The clause above a statement in its paragraph, unless that has a block or clearly ends another
+   * statement:
    *
    *     For all q ≠ k:
-   *       A_k ~p_q B_k
+   *     A_k ~p_q B_k
    */
-  headingOf(statement: ChainStatement): ClauseHeading | undefined {
-    const [{ clauseAbove: row, paragraph, indent }] = this.#endsOf(statement);
-    if (row?.paragraph !== paragraph) return undefined;
-    const side = this.#sideOf(row);
-    if (side === 'above') return undefined;
-    const mayEndAnother = side === undefined && row.terms.length > 1;
-    return {
-      conditions: conditionsIn(row.terms),
-      isCertain: indent > row.indent && !mayEndAnother,
-    };
+  conditionsAbove(statement: ChainStatement): readonly ClauseCondition[] {
+    const [{ clauseAbove: row, paragraph }] = this.#endsOf(statement);
+    if (row?.paragraph !== paragraph || this.#sideOf(row) === 'above') {
+      return [];
+    }
+    return conditionsIn(row.terms).filter((condition) => !this.isInHeading(condition));
   }
 
   /**

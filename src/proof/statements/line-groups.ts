@@ -143,7 +143,7 @@ function asOne(lines: readonly InstanceList[], rows: readonly IndexValues[]): In
     variables: variablesOf(parts),
     conditions: parts.flatMap((it) => it.conditions),
     comments: parts.flatMap((it) => it.comments),
-    clauses: parts.flatMap((it) => it.clauses),
+    clauses: [...new Set(parts.flatMap((it) => it.clauses))],
     inherited: [],
   };
   const lookups = lines.map(({ instances, statement: { variables } }) => {

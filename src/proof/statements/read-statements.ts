@@ -17,7 +17,7 @@ import {
 import { isSame } from '../../model/notation/same-execution.js';
 import { type Invalid, invalid, type Position } from '../../support/input/diagnostic.js';
 import type { Input } from '../../support/input/input.js';
-import { typedPosition } from '../../support/input/lines.js';
+import { type TextLine, typedPosition } from '../../support/input/lines.js';
 import { read } from '../../support/input/reader.js';
 import { TextReader } from '../../support/input/text-reader.js';
 import { grouped } from '../../support/text/count.js';
@@ -28,15 +28,19 @@ import type { ChainHeader, Unreadable } from '../read/step.js';
 import { looseEllipsis } from '../read/step-builder.js';
 import type { ParsedTerm } from '../read/terms.js';
 import { type ChainBody, ChainGrammar } from '../read/text.js';
+import { ClauseBlocks } from './clause-blocks.js';
 import { ClauseLayout } from './layout.js';
 import {
   type ChainStatement,
+  conditionsIn,
+  type EnclosingBlock,
   followsDirectly,
   leadsStatement,
   merged,
   patternOf,
   separateStatements,
   statementOf,
+  strayInHeading,
   strayVariable,
   type WrittenStatement,
 } from './statement.js';
@@ -85,6 +89,9 @@ class StatementReader implements ChainBody<StatementText> {
   count = 0;
   readonly #groups: (readonly ChainStatement[])[] = [];
   readonly #layout = new ClauseLayout();
+  readonly #blocks = new ClauseBlocks();
+  /** The block of each heading so far. */
+  readonly #headed = new Map<ParsedTerm, EnclosingBlock>();
   readonly #capped = new Map<NamePattern, CappedVariable>();
   /** The group that the next line may continue. */
   #open: WrittenStatement[] = [];
@@ -101,15 +108,23 @@ class StatementReader implements ChainBody<StatementText> {
     this.definitions = header.definitions;
   }
 
-  add(line: Iterable<ParsedTerm> | Unreadable): Invalid | undefined {
+  add(parsed: Iterable<ParsedTerm> | Unreadable, line: TextLine): Invalid | undefined {
     // Statements cannot be checked without one of their lines.
-    if ('kind' in line) return line;
+    if ('kind' in parsed) return parsed;
     const terms: ParsedTerm[] = [];
-    for (const term of line) {
+    for (const term of parsed) {
       if (++this.count > MAX_STATEMENT_STEPS) return tooManySteps(placeOf(term));
       terms.push(term);
     }
+    const heading = this.#blocks.add(line, terms);
+    if ('kind' in heading) {
+      return heading;
+    }
     this.#layout.add(terms);
+    return this.#startBlock(heading) ?? this.#place(terms);
+  }
+
+  #place(terms: readonly ParsedTerm[]): Invalid | undefined {
     if (terms.length === 0) return undefined;
     const isDetached = this.#isDetached(terms);
     const { number, wraps = 0 } = terms.at(-1)!.line;
@@ -119,6 +134,42 @@ class StatementReader implements ChainBody<StatementText> {
     const fault = isBelow ? undefined : this.#placeDetached([]);
     this.#detached = [...this.#detached, ...terms];
     return fault;
+  }
+
+  /** Takes clauses away from their neighbours, because they have turned out to be a heading. */
+  #startBlock(heading: readonly ParsedTerm[]): Invalid | undefined {
+    const [first] = heading;
+    if (first === undefined) {
+      return undefined;
+    }
+
+    const headings = this.#blocks.clauses;
+    const conditions = conditionsIn(headings);
+    try {
+      const constraints = { variables: variablesOf(conditions), conditions, patterns: [] };
+      const block = { headings, isEmpty: !this.definitions.assignments.exist(constraints) };
+      for (const clause of heading) {
+        this.#headed.set(clause, block);
+        this.#layout.addHeading(clause);
+      }
+    } catch (thrown) {
+      if (thrown instanceof LimitReached) {
+        return tooManyAssignments(placeOf(first));
+      }
+      throw thrown;
+    }
+
+    const isOther = (clause: ParsedTerm): boolean => !heading.includes(clause);
+    this.#detached = this.#detached.filter(isOther);
+    this.#open = this.#open.map((above) => ({ ...above, clauses: above.clauses.filter(isOther) }));
+    const fault = this.#placeDetached([]);
+    return fault ?? (this.#open.at(-1)?.terms.length ? this.#close() : undefined);
+  }
+
+  /** The innermost block that the latest line is in. */
+  get #block(): EnclosingBlock | undefined {
+    const heading = this.#blocks.clauses.at(-1);
+    return heading && this.#headed.get(heading);
   }
 
   closeFormula(line: number): void {
@@ -149,10 +200,11 @@ class StatementReader implements ChainBody<StatementText> {
     if (clauses.length === 0) return undefined;
     this.#detached = [];
     const isAbove = next[0] !== undefined && !next[0].sign && followsDirectly(next[0], clauses);
-    const fits = (terms: readonly ParsedTerm[]): boolean =>
-      !strayVariable(
-        statementOf({ terms: [...terms], clauses: [...clauses], comments: [] }, undefined),
-      );
+    const fits = (terms: readonly ParsedTerm[]): boolean => {
+      const written = { terms: [...terms], clauses: [...clauses], comments: [] };
+      const { variables } = statementOf({ ...written, block: this.#block }, undefined);
+      return !strayVariable(clauses, variables);
+    };
     const leads = isAbove && (fits(next) || !fits(this.#open.at(-1)!.terms));
     return this.#addLine(clauses, leads ? 'new' : undefined);
   }
@@ -161,6 +213,9 @@ class StatementReader implements ChainBody<StatementText> {
     const fault = relation === 'new' ? this.#close() : undefined;
     if (relation !== 'continues') this.#open.push({ terms: [], clauses: [], comments: [] });
     const statement = this.#open.at(-1)!;
+    if (statement.terms.length === 0) {
+      statement.block = this.#block;
+    }
     for (const term of terms)
       (term.value.kind === 'clause' ? statement.clauses : statement.terms).push(term);
     statement.comments.push(...this.#comments, ...terms.flatMap((it) => it.comment ?? []));
@@ -177,11 +232,15 @@ class StatementReader implements ChainBody<StatementText> {
     const { definitions } = this;
     const fault = this.#placeDetached([]) ?? this.#close();
     if (fault) return fault;
+    const statements = this.#groups.flat();
+    for (const heading of this.#headed.keys()) {
+      const stray = strayInHeading(heading, statements);
+      if (stray) {
+        return stray;
+      }
+    }
     // Unlike a definition, a statement may use the definitions below it.
-    const unknown = this.#groups
-      .flat()
-      .flatMap((it) => it.terms)
-      .find((it) => !this.#isKnown(it));
+    const unknown = statements.flatMap((it) => it.terms).find((it) => !this.#isKnown(it));
     if (unknown) return undefinedName(patternOf(unknown)!, placeOf(unknown), definitions);
     return {
       kind: 'statements',
@@ -205,6 +264,9 @@ class StatementReader implements ChainBody<StatementText> {
     const last = terms.at(-1);
     const [next, previous] = [first, last].map((it) => it && patternOf(it));
     if (last === undefined || first!.sign || !next || !previous) return 'continues';
+    if (this.#open.at(-1)?.block !== this.#block) {
+      return 'new';
+    }
     const mayDefine = this.#open.length === 1 && terms.length === 2;
     if (mayDefine && (last.sign === ':=' || !this.#isKnown(terms[0]!))) return 'new';
     return second?.sign !== ':=' && this.#isRepeated(previous, next) ? 'repeats' : 'new';
@@ -230,14 +292,17 @@ class StatementReader implements ChainBody<StatementText> {
   #close(): Invalid | undefined {
     const group = this.#open;
     this.#open = [];
-    const { terms, clauses, comments } = merged(group);
-    if (terms.length === 0)
+    const written = merged(group);
+    const { terms, clauses } = written;
+    // Unless it is a heading, a clause with a colon cannot follow another clause.
+    if (terms.length === 0 || clauses.slice(1).some(({ isLeading }) => isLeading)) {
       return clauses[0] && error(clauses[0], 'this clause has no statement', CLAUSE_HINT);
+    }
     const ellipsis = [terms[0]!, terms.at(-1)!].find((it) => it.value.kind === 'ellipsis');
     if (ellipsis) return looseEllipsis(placeOf(ellipsis));
     if (terms.length === 1) return error(terms[0]!, LONE_EXECUTION, LONE_HINT);
-    const whole = statementOf({ terms, clauses, comments }, undefined);
-    const stray = strayVariable(whole);
+    const whole = statementOf(written, undefined);
+    const stray = strayVariable(clauses, whole.variables);
     if (stray) return stray;
     const before = this.definitions.size;
     const conditions = terms.length === 2 ? whole.conditions : [];
@@ -246,6 +311,10 @@ class StatementReader implements ChainBody<StatementText> {
       if (fault) return fault;
     }
     const definition = terms.length === 2 ? this.definitions.all[before] : undefined;
+    if (definition && definition.conditions.length < conditions.length) {
+      const at = { line: definition.line, column: 1 };
+      return invalid('format.syntax', at, OUTER_VARIABLE, OUTER_HINT);
+    }
     this.#groups.push(separateStatements(group) ?? [{ ...whole, definition }]);
     return undefined;
   }
@@ -355,6 +424,8 @@ function error(term: ParsedTerm, message: string, hint: string): Invalid {
 const CLAUSE_HINT = 'put it after a statement, as in "α^i ≈ α^{i+1} for i < n", or delete it';
 const LONE_EXECUTION = 'a single execution is no statement';
 const LONE_HINT = 'start the line with ~ or ≈ if it continues the previous one';
+const OUTER_VARIABLE = 'a clause of this definition has a variable that is not one of its indices';
+const OUTER_HINT = 'add that variable to the indices, or move the definition above the clause';
 const NOT_A_NAME = 'expected a name before :=';
 const NAME_HINT =
   'write a capital or Greek letter whose indices are variables or numbers, as in A_{k,j}';

@@ -16,8 +16,9 @@ export interface ChainStatement {
   readonly terms: readonly ParsedTerm[];
   /** The execution of each term. An ellipsis has none. */
   readonly patterns: readonly (ExecutionPattern | undefined)[];
-  /** In the order in which they first occur. */
+  /** In the order in which they first occur, followed by those that only its clauses have. */
   readonly variables: readonly string[];
+  /** The headings that restrict it, and then its own clauses. */
   readonly clauses: readonly ParsedTerm[];
   /** Those of its own clauses, and those of other lines that lack the condition's variables. */
   readonly conditions: readonly ClauseCondition[];
@@ -37,20 +38,63 @@ export interface WrittenStatement {
   readonly terms: ParsedTerm[];
   readonly clauses: ParsedTerm[];
   readonly comments: string[];
+  /** The block in which it starts, if there is one. */
+  block?: EnclosingBlock | undefined;
+}
+
+export interface EnclosingBlock {
+  /** Its own heading, and those of the blocks around it. */
+  readonly headings: readonly ParsedTerm[];
+  /** Whether no values satisfy them all. */
+  readonly isEmpty: boolean;
 }
 
 export function statementOf(
   written: WrittenStatement,
   previous: WrittenStatement | undefined,
 ): ChainStatement {
-  const { terms, clauses } = written;
-  const patterns = terms.map(patternOf);
-  const variables = variablesOf(
-    terms.flatMap((it, i) => [it.witness ?? [], patterns[i] ?? []].flat()),
+  const { terms, clauses, comments, block } = written;
+  const outer = outerConditions(written);
+  const headings = (block?.headings ?? []).filter((heading) =>
+    conditionsIn([heading]).some((condition) => outer.includes(condition)),
   );
-  const conditions = conditionsIn(clauses);
-  const isDirectlyBelow = terms[0] !== undefined && followsDirectly(terms[0], endsOf(previous));
-  return { ...written, patterns, variables, conditions, inherited: [], isDirectlyBelow };
+  return {
+    terms,
+    comments,
+    patterns: terms.map(patternOf),
+    variables: variablesOf([{ variables: variablesWrittenIn(terms) }, ...outer]),
+    clauses: [...headings, ...clauses],
+    conditions: [...outer, ...conditionsIn(clauses)],
+    inherited: [],
+    isDirectlyBelow: terms[0] !== undefined && followsDirectly(terms[0], endsOf(previous)),
+  };
+}
+
+function variablesWrittenIn(terms: readonly ParsedTerm[]): readonly string[] {
+  return variablesOf(terms.flatMap((term) => [term.witness ?? [], patternOf(term) ?? []].flat()));
+}
+
+/**
+ * The conditions of a statement's headings, without those that would only repeat its instances.
+ * Here, the condition on i stays because j depends on it, but the one on k does not:
+ *
+ *     for i < 2, k < n:
+ *       α_j^0 ~ α_{j+1}^0 for j ≤ i
+ */
+function outerConditions({ terms, clauses, block }: WrittenStatement): readonly ClauseCondition[] {
+  const all = conditionsIn(block?.headings ?? []);
+  if (block === undefined || block.isEmpty) {
+    return all;
+  }
+
+  const related = new Set([...variablesWrittenIn(terms), ...variablesOf(conditionsIn(clauses))]);
+  // The loop also visits the variables that it adds.
+  for (const variable of related) {
+    for (const other of variablesOf(all.filter(({ variables }) => variables.includes(variable)))) {
+      related.add(other);
+    }
+  }
+  return all.filter(({ variables }) => variables.some((variable) => related.has(variable)));
 }
 
 export function conditionsIn(terms: readonly ParsedTerm[]): readonly ClauseCondition[] {
@@ -107,6 +151,7 @@ export function merged(parts: readonly WrittenStatement[]): WrittenStatement {
     terms: parts.flatMap((it) => it.terms),
     clauses: parts.flatMap((it) => it.clauses),
     comments: parts.flatMap((it) => it.comments),
+    block: parts[0]?.block,
   };
 }
 
@@ -179,8 +224,8 @@ export function followsDirectly({ line }: ParsedTerm, above: readonly ParsedTerm
  */
 export function leadsStatement(first: ParsedTerm, above: WrittenStatement): boolean {
   const { isLeading, sign, line, text, textAt } = first;
-  if (isLeading || sign !== 'for') return isLeading === true;
   if (above.terms.length === 0) return false;
+  if (isLeading || sign !== 'for') return isLeading === true;
   const isCapitalised = /^[^#%]*\bFor /.test(typedSpan(line, textAt).typed);
   const goesOn = text.endsWith(',') && !followsDirectly(first, endsOf(above));
   return isCapitalised || goesOn || titleOf(line) !== undefined;
@@ -194,13 +239,31 @@ export function patternOf({ value, text, textAt }: ParsedTerm): ExecutionPattern
 }
 
 /** A condition on a variable that the statement does not have is probably mistyped. */
-export function strayVariable({ clauses, variables }: ChainStatement): Invalid | undefined {
+export function strayVariable(
+  clauses: readonly ParsedTerm[],
+  variables: readonly string[],
+  place = 'this statement',
+): Invalid | undefined {
   for (const { value, line } of clauses)
     for (const condition of value.kind === 'clause' ? value.conditions : []) {
       const stray = condition.variables.find((it) => !variables.includes(it));
-      const message = `the variable ${stray} does not occur in this statement`;
+      const message = `the variable ${stray} does not occur in ${place}`;
       const hint = `use one of the statement's variables, or delete the condition on ${stray}`;
       if (stray) return invalid('format.syntax', typedPosition(line, condition.at), message, hint);
     }
   return undefined;
+}
+
+/** A heading's variable is mistyped if no statement below it and no other clause of one has it. */
+export function strayInHeading(
+  heading: ParsedTerm,
+  statements: readonly ChainStatement[],
+): Invalid | undefined {
+  const variables = statements
+    .filter(({ clauses }) => clauses.includes(heading))
+    .flatMap(({ terms, clauses }) => [
+      ...variablesWrittenIn(terms),
+      ...variablesOf(conditionsIn(clauses.filter((clause) => clause !== heading))),
+    ]);
+  return strayVariable([heading], variables, 'any statement that is indented below this clause');
 }

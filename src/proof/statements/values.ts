@@ -5,7 +5,7 @@ import { formatPattern } from '../../model/notation/pattern.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { constraintsOf, type InstanceList } from './instances.js';
 import { placeOf } from './read-statements.js';
-import type { ChainStatement } from './statement.js';
+import { type ChainStatement, firstLineOf } from './statement.js';
 
 /** How a statement was read: the values of its variables, and why it has no others. */
 export interface StatementValues {
@@ -83,9 +83,11 @@ export function whySkipped(
 ): string {
   const values = { ...modelValues(definitions.model), ...variables };
   const failed = constraintsOf(statement, definitions).conditions.find((it) => !it.holds(values));
-  const { inherited } = statement;
-  const clause = inherited.includes(failed!) ? `the clause on line ${failed!.line}` : 'the clause';
-  if (failed) return failed.whyNot?.(values) ?? `${clause} excludes it`;
+  if (failed) {
+    const isAbove = failed.line !== undefined && failed.line < firstLineOf(statement);
+    const place = isAbove || statement.inherited.includes(failed) ? ` on line ${failed.line}` : '';
+    return failed.whyNot?.(values) ?? `the clause${place} excludes it`;
+  }
   for (const pattern of statement.patterns) {
     const instance = pattern && instantiate(pattern, values, definitions);
     if (instance?.kind !== 'missing') continue;
