@@ -1,10 +1,10 @@
-import { isSame } from '../../model/notation/same-execution.js';
 import { mayLackLink } from '../check/checked-chain.js';
 import { codeOf } from '../faults/faults.js';
-import type { InstanceList } from '../statements/instances.js';
 import { type ChainStatement, isOnLine } from '../statements/statement.js';
 import type { FaultyDraft } from './draft.js';
 import type { DraftTerm } from './draft-terms.js';
+import { isTrivial } from './scored-draft.js';
+import type { DraftScorer } from './scorer.js';
 
 /**
  * The terms that may have the slip, line by line, the likeliest first. On the line of a false link,
@@ -12,7 +12,7 @@ import type { DraftTerm } from './draft-terms.js';
  */
 export function* suspectTerms(
   draft: FaultyDraft,
-  statements: readonly ChainStatement[],
+  scorer: DraftScorer,
 ): Generator<readonly DraftTerm[]> {
   const { terms, failing, fault } = draft;
   const link = terms.slice(Math.max(0, failing - 1), failing + 1);
@@ -21,26 +21,23 @@ export function* suspectTerms(
     codeOf(fault).startsWith('link.') && link.every(({ tokens }) => tokens.length > 0);
   const isRelevant = (term: DraftTerm): boolean =>
     link.includes(term) || term.tokens[0]?.kind === 'bound';
-  for (const line of suspectLines(draft, statements)) {
+  for (const line of suspectLines(draft, scorer)) {
     const onLine = terms.filter(({ body }) => body.line === line);
     yield isOneLink && line === draft.at.line ? onLine.filter(isRelevant) : onLine;
   }
 }
 
-/**
- * The lines that may have the slip, the likeliest first.
- * @param statements those of the draft, or none if it is a plain chain or has a syntax error
- */
+/** The lines that may have the slip, the likeliest first. */
 function suspectLines(
   draft: FaultyDraft,
-  statements: readonly ChainStatement[],
+  { statements, original }: DraftScorer,
 ): readonly number[] {
-  const { terms, at, fault, checked, model } = draft;
+  const { terms, at, fault, checked } = draft;
   const body = [...new Set(terms.map((term) => term.body.line))];
   const upwards = body.filter((it) => it <= terms[draft.failing]!.body.line).reverse();
   // A wrong execution may still be similar to the one before it, so the next link fails instead.
   if (!checked.statements) return upwards.slice(0, 2);
-  if (statements.length === 0) return upwards;
+  if (statements.length === 0 || original.unreadable.length > 0) return upwards;
   const linesOf = (statement: ChainStatement): readonly number[] => [
     ...body.filter((it) => isOnLine(statement, it)),
     ...statement.clauses.map(({ line }) => line.number).toReversed(),
@@ -57,10 +54,9 @@ function suspectLines(
     .flatMap(linesOf);
   if (!mayLackLink({ code: codeOf(fault) })) return [...new Set([...roots, ...near])];
   // Every statement holds, so one of them says less than its author thinks.
-  const idle = (checked.statements.file?.lines ?? []).filter((it) => hasIdleStep(it, model.rounds));
-  return [
-    ...new Set([...idle.flatMap((it) => linesOf(it.statement)), ...roots, ...upwards, ...body]),
-  ];
+  const trivial = [...original.signs.values()].filter(isTrivial).map(({ term }) => term);
+  const idle = statements.filter((it) => it.terms.some((term) => trivial.includes(term)));
+  return [...new Set([...idle.flatMap(linesOf), ...roots, ...upwards, ...body])];
 }
 
 /** The definitions that some statements use, also through other definitions, from the last up. */
@@ -78,16 +74,4 @@ function definitionsFor(
     for (const letter of lettersIn(statement)) used.add(letter);
   }
   return found;
-}
-
-/** Whether a ~ or ≈ has the same execution on both sides in every instance. */
-function hasIdleStep({ statement, instances }: InstanceList, rounds: number): boolean {
-  return statement.terms.some(
-    ({ sign }, i) =>
-      (sign === '~' || sign === '≈') &&
-      instances.every(({ executions }) => {
-        const [before, after] = executions.slice(i - 1);
-        return before && after && isSame(before, after, rounds);
-      }),
-  );
 }

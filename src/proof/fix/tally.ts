@@ -6,8 +6,8 @@ import type { Unreadable } from '../read/step.js';
 import type { StatementText } from '../statements/read-statements.js';
 import { firstLineOf } from '../statements/statement.js';
 import type { FixBudget } from './budget.js';
+import { isTrivial } from './scored-draft.js';
 import { SignStates } from './sign-states.js';
-import { isTrivial } from './survey.js';
 
 /** What a text amounts to at one size. */
 export interface Tally {

@@ -1,28 +1,21 @@
 import type { Claim } from '../../../kernel/chain/verdict.js';
 import { type Model, modelFault } from '../../../kernel/model/model.js';
-import { allPropose } from '../../../model/failures/omissions.js';
 import { whyNoProof } from '../../../similarity/generate/provable.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { fixOf } from '../../../support/input/fix.js';
-import { openInput } from '../../../support/input/input.js';
-import type { Reading } from '../../../support/input/reading.js';
 import { capitalize } from '../../../support/text/capitalize.js';
 import { linesIn } from '../../check/draft-lines.js';
 import type { ProofError } from '../../lemmas/errors/explain.js';
 import type { UnreadProof } from '../../lemmas/format/read.js';
-import { readProof } from '../../lemmas/format/read.js';
 import type { ReadProof } from '../../lemmas/format/result.js';
-import { unusedLemma } from '../../lemmas/unused-lemma.js';
-import { chainEvidence } from '../../verdict/evidence.js';
-import { fileVerdict } from '../../verdict/file-verdict.js';
 import { DEFAULT_GOAL, type Goal } from '../../verdict/goal.js';
-import { type FinalVerdict, judge } from '../../verdict/judge.js';
 import { FixBudget } from '../budget.js';
-import { completionOutcome, secondEditOutcome } from '../offer.js';
+import { completionOutcome } from '../outcomes.js';
+import { type FixOffer, searchFix } from '../search.js';
 import { LemmaDraft } from './draft.js';
+import { FixableProof, type PassingSize, type ScoredProof } from './fixable-proof.js';
 import { formsHint } from './forms.js';
 import { progressOf } from './progress.js';
-import { bestLemmaEdit, type LemmaOffer, type PassingSize } from './search.js';
 
 /** An edit may work by coincidence in a small model, so one that also works here is preferred. */
 const GENERAL_MODEL: Model = { n: 6, f: 4, rounds: 4 };
@@ -57,13 +50,14 @@ export async function withLemmaFix(
     !(await proves(read, GENERAL_MODEL, budget));
   const models = isScaledDown ? ([GENERAL_MODEL] as const) : ([model, GENERAL_MODEL] as const);
   const passing = otherSizes.flatMap((size) => passingSize(read, size));
-  const search = { models, claim, passing, hasCause: error.hasCause ?? false, reading, budget };
-  const offer = await bestLemmaEdit(search, { lines, read }, at);
+  const { hasCause } = error;
+  const settings = { models, model, goal, claim, passing, hasCause, reading };
+  const offer = await searchFix(new FixableProof(settings, { lines, read, at }, budget));
   if (offer === undefined) return error;
   const { edits, question, added } = offer.candidate;
   const isConfirmed = !isScaledDown || (await provesAfter(offer, model, budget));
-  const size = offer.kind === 'complete-for-size' ? sizeText(models[0]) : undefined;
-  const outcome = await outcomeOf(offer, { model, goal, reading }, size);
+  const size = offer.completes === 'one-size' ? sizeText(models[0]) : undefined;
+  const outcome = 'verdict' in offer ? completionOutcome(offer.verdict, size) : offer.outcome;
   const caveat = `(This was checked for n=${GENERAL_MODEL.n}, f=${GENERAL_MODEL.f}.)`;
   const hint = `${question} ${outcome}${isConfirmed ? '' : ` ${caveat}`}`;
   // "Has not been restored" is only the cause if a statement is missing.
@@ -72,44 +66,18 @@ export async function withLemmaFix(
   return { ...explained, diagnostic: { ...explained.diagnostic, hint, fix } };
 }
 
-/** How an edited proof is read and judged. */
-interface Question {
-  readonly model: Model;
-  readonly goal: Goal;
-  readonly reading: Reading;
-}
-
-/** Says what an edit achieves. @param size the only size for which that is known */
-async function outcomeOf(offer: LemmaOffer, question: Question, size?: string): Promise<string> {
-  if (offer.kind === 'progress') return offer.outcome;
-  const verdict = await verdictOnCompleted(offer.result.lines, question);
-  return offer.kind === 'one-more-edit'
-    ? secondEditOutcome(verdict)
-    : completionOutcome(verdict, size);
-}
-
-/** The verdict on a text whose theorem is known to lead from α^0 to α^n. */
-async function verdictOnCompleted(
-  lines: readonly string[],
-  { model, goal, reading }: Question,
-): Promise<FinalVerdict> {
-  const input = await openInput(lines.join('\n'), reading.withoutNotes());
-  const read = await readProof(input);
-  if (read.kind === 'invalid' || unusedLemma(read)) return judge({ kind: 'rejected' }, goal);
-
-  const ends = { start: allPropose(model.n, 0), end: allPropose(model.n, 1) };
-  const evidence = chainEvidence({ model, ...ends, claim: 'bound' });
-  return fileVerdict(evidence, input.reading, goal);
-}
-
 function sizeText({ n, f, rounds }: Model): string {
   return `n=${n}, f=${f}${rounds === f ? '' : `, rounds=${rounds}`}`;
 }
 
 /** Whether an edit by itself makes a proof show the bound in a model. */
-async function provesAfter(offer: LemmaOffer, model: Model, budget: FixBudget): Promise<boolean> {
-  if (offer.kind === 'progress' || offer.kind === 'one-more-edit') return false;
-  return (await proves(offer.result.read as ReadProof, model, budget)) === true;
+async function provesAfter(
+  { completes, result }: FixOffer<ScoredProof>,
+  model: Model,
+  budget: FixBudget,
+): Promise<boolean> {
+  const read = completes && result?.read;
+  return read?.kind === 'proof' && (await proves(read, model, budget)) === true;
 }
 
 function passingSize(read: ReadProof, model: Model): readonly PassingSize[] {
@@ -149,29 +117,24 @@ export async function withReadingFix(
 ): Promise<Diagnostic> {
   const diagnostic = withForms(read);
   const lines = linesIn(read.source);
-  const model = read.model ?? GENERAL_MODEL;
-  if (!lines || !diagnostic.at || modelFault(model)) return diagnostic;
+  const { at } = diagnostic;
+  const stated = read.model ?? GENERAL_MODEL;
+  if (!lines || !at || modelFault(stated)) return diagnostic;
   const { reading } = read.source!;
-  const searchedModel = model.n > MAX_SEARCHED ? GENERAL_MODEL : model;
-  const search = {
-    models: [searchedModel, GENERAL_MODEL],
-    reading,
-    budget: new FixBudget(),
-  } as const;
-  const offer = await bestLemmaEdit(search, { lines, read }, diagnostic.at);
+  const searched = stated.n > MAX_SEARCHED ? GENERAL_MODEL : stated;
+  const models = [searched, GENERAL_MODEL] as const;
+  const model = requested && !modelFault(requested) ? requested : stated;
+  const budget = new FixBudget();
+  const draft = new FixableProof({ models, model, goal, reading }, { lines, read, at }, budget);
+  const offer = await searchFix(draft);
   if (offer === undefined) return diagnostic;
   const { edits, question } = offer.candidate;
   const isConfirmed =
-    offer.kind === 'complete' &&
-    requested &&
-    !modelFault(requested) &&
-    (await provesAfter(offer, requested, search.budget));
-  const checkedModel = isConfirmed ? requested : searchedModel;
-  const outcome = await outcomeOf(
-    offer,
-    { model: requested && !modelFault(requested) ? requested : model, goal, reading },
-    sizeText(checkedModel),
-  );
+    offer.completes === 'every-size' &&
+    model === requested &&
+    (await provesAfter(offer, model, budget));
+  const size = sizeText(isConfirmed ? model : searched);
+  const outcome = 'verdict' in offer ? completionOutcome(offer.verdict, size) : offer.outcome;
   const advice = `${question} ${outcome}`;
   const hint =
     diagnostic === read.diagnostic ? advice : `${diagnostic.hint}. ${capitalize(advice)}`;

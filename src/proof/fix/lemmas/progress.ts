@@ -23,32 +23,21 @@ const MAX_UNITS = 30_000;
 export function progressOf(read: ReadProof, model: Model, budget: FixBudget): ProofProgress {
   const verdict = verdictOf(read, model, budget);
   if (verdict.kind === 'too-long') return { passed: new Set() };
-  const locate = locator(read);
-  const partsOf = ({
-    lemma,
-    alive,
-    round,
-    numbers,
-  }: Case): readonly Parameters<typeof locate>[0][] => [
-    ...stepsIn(lemma?.body ?? read.proof.theorem, [
-      model.n,
-      model.f,
-      model.rounds,
-      alive,
-      round,
-      ...numbers,
-    ]),
-    lemma,
-  ];
-  const linesOf = (parts: ReturnType<typeof partsOf>): ReadonlySet<number> =>
-    new Set([...new Set(parts)].map((part) => locate(part).at.line));
   if (verdict.kind === 'accepted') return { claim: verdict.claim, passed: new Set() };
+
+  const locate = locator(read);
+  type Part = Parameters<typeof locate>[0];
+  const partsOf = ({ lemma, alive, round, numbers }: Case): readonly Part[] => {
+    const values = [model.n, model.f, model.rounds, alive, round, ...numbers];
+    return [...stepsIn(lemma?.body ?? read.proof.theorem, values), lemma];
+  };
   // The kernel checks a whole body before the cases that this body uses.
   const { callers = [], case: failing, part, code } = verdict.fault;
   const body = partsOf(failing);
   // Any other error of a lemma itself may come before its first statement.
   const end = part === failing.lemma && code !== 'proof.end' ? 0 : body.indexOf(part);
-  const passed = linesOf([...callers.flatMap(partsOf), ...body.slice(0, Math.max(0, end))]);
+  const parts = new Set([...callers.flatMap(partsOf), ...body.slice(0, Math.max(0, end))]);
+  const passed = new Set([...parts].map((passing) => locate(passing).at.line));
   return { passed, errorLine: locate(part).at.line };
 }
 

@@ -5,19 +5,20 @@ import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import type { ParsedTerm } from '../read/terms.js';
 import { placeOf, type StatementText } from '../statements/read-statements.js';
 import { type ChainStatement, isOnLine } from '../statements/statement.js';
-import { OUTCOMES } from './offer.js';
+import { OUTCOMES } from './outcomes.js';
+import { ScoredDraft, type ScoredSign } from './scored-draft.js';
+import { compareScores } from './search.js';
 import { type SignState, SignStates } from './sign-states.js';
-import { compareScores, DraftSurvey, type SurveyedSign } from './survey.js';
 import type { FixTrials } from './trials.js';
 
 /** The maximum number of unreadable lines that are left out. */
 const MAX_UNREADABLE = 8;
 
-/** Surveys a draft and its edited copies at one size. It evaluates each statement only once. */
-export class Surveyor {
+/** Scores a draft and its edited copies at one size. It evaluates each statement only once. */
+export class DraftScorer {
   /** The statements of the draft, apart from its unreadable lines. */
   statements: readonly ChainStatement[] = [];
-  #original: DraftSurvey | undefined;
+  #original: ScoredDraft | undefined;
   /** The identifier of the sign whose error is reported. */
   #reported = '';
   readonly #known = new Map<string, readonly SignState[]>();
@@ -27,33 +28,33 @@ export class Surveyor {
     this.#test = new LinkTest(trials.model);
   }
 
-  static async of(trials: FixTrials): Promise<Surveyor> {
-    const surveyor = new Surveyor(trials);
+  static async of(trials: FixTrials): Promise<DraftScorer> {
+    const scorer = new DraftScorer(trials);
     const { terms, failing, at } = trials.draft;
     const original =
-      (await surveyor.survey([])) ?? new DraftSurvey(new Map(), [at.line], trials.model);
-    surveyor.#original = original;
+      (await scorer.score([])) ?? new ScoredDraft(new Map(), [at.line], trials.model);
+    scorer.#original = original;
     const { line, from } = terms[failing]!.body;
-    const isReported = ({ term }: SurveyedSign): boolean => {
+    const isReported = ({ term }: ScoredSign): boolean => {
       const place = placeOf(term);
       return term.value.kind !== 'ellipsis' && place.line === line && place.column > from;
     };
     const place = failing - terms.findIndex(({ body }) => body.line === line);
     const [id = `${line}:${place}`] =
       [...original.signs].find(([, sign]) => isReported(sign)) ?? [];
-    surveyor.#reported = id;
-    return surveyor;
+    scorer.#reported = id;
+    return scorer;
   }
 
-  get original(): DraftSurvey {
+  get original(): ScoredDraft {
     return this.#original!;
   }
 
   /**
-   * Surveys the edited draft. It stops and returns undefined as soon as the edits turn out to make
+   * Scores the edited draft. It stops and returns undefined as soon as the edits turn out to make
    * a sign false, or to leave all false signs on the error's line false.
    */
-  async survey(edits: readonly FixEdit[]): Promise<DraftSurvey | undefined> {
+  async score(edits: readonly FixEdit[]): Promise<ScoredDraft | undefined> {
     const { draft } = this.trials;
     let lines = editedLines(draft.lines, edits);
     const unreadable: number[] = [];
@@ -62,7 +63,7 @@ export class Surveyor {
       if (text.kind === 'statements') {
         const signs = await this.trials.perform(withinLimit(this.#signsOf(text, edits)), 0);
         const isKnown = signs && !(signs instanceof LimitReached);
-        return isKnown ? new DraftSurvey(signs, unreadable, this.trials.model) : undefined;
+        return isKnown ? new ScoredDraft(signs, unreadable, this.trials.model) : undefined;
       }
       const { line = 0 } = text.diagnostic.at ?? {};
       const mayStay =
@@ -76,18 +77,18 @@ export class Surveyor {
   }
 
   /** Whether an edited draft has got further, without a lost sign or a new unproven ≈. */
-  isProgress(edited: DraftSurvey): boolean {
+  isProgress(edited: ScoredDraft): boolean {
     const isWeakened = [...this.original.signs].some(([id, before]) => {
       const after = edited.signs.get(id);
       if (after === undefined) return true;
       // A ≈ is nearly always true, so it counts only if the stated links establish it.
       return after.term.sign !== before.term.sign && edited.isUnproven(after);
     });
-    return !isWeakened && compareScores(edited.score, this.original.score) < 0;
+    return !isWeakened && compareScores(edited, this.original) < 0;
   }
 
   /** Says what an edit achieves, if it fixes the reported error and weakens no sign. */
-  achievement(edited: DraftSurvey): string | undefined {
+  achievement(edited: ScoredDraft): string | undefined {
     const saysLess = [...this.original.signs].some(([id, sign]) => {
       const changed = edited.signs.get(id)!;
       return changed.gaps.length > 0 && sign.gaps.length === 0 && edited.isUnproven(changed);
@@ -95,8 +96,8 @@ export class Surveyor {
     if (saysLess) return undefined;
     const before = this.original.signs.get(this.#reported);
     const after = edited.signs.get(this.#reported);
-    const fails = (survey: DraftSurvey, sign: SignState): boolean =>
-      sign.isFalse || survey.isUnproven(sign);
+    const fails = (draft: ScoredDraft, sign: SignState): boolean =>
+      sign.isFalse || draft.isUnproven(sign);
     if (after && fails(edited, after)) return undefined;
     if (before) return fails(this.original, before) ? OUTCOMES.stepHolds : undefined;
     if (edited.unreadable.length === this.original.unreadable.length) return undefined;
@@ -106,7 +107,7 @@ export class Surveyor {
   *#signsOf(
     { groups, definitions }: StatementText,
     edits: readonly FixEdit[],
-  ): Work<ReadonlyMap<string, SurveyedSign> | undefined> {
+  ): Work<ReadonlyMap<string, ScoredSign> | undefined> {
     const all = groups.flat();
     if (!this.#original) this.statements = all;
     const defining = all.filter((statement) =>
@@ -116,7 +117,7 @@ export class Surveyor {
     const claims = all.filter(({ definition }) => !definition);
     const onLine = ({ line }: { readonly line: number }): readonly ChainStatement[] =>
       claims.filter((statement) => isOnLine(statement, line));
-    const signs = new Map<string, SurveyedSign>();
+    const signs = new Map<string, ScoredSign>();
     // Most edits fail in the statement of the error or in their own, so these come first.
     for (const statement of new Set([
       ...[this.trials.draft.at, ...edits].flatMap(onLine),

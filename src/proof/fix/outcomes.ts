@@ -1,14 +1,5 @@
 import { lastingReason } from '../verdict/explain-shortfall.js';
 import type { FinalVerdict } from '../verdict/judge.js';
-import type { FixCandidate } from './draft.js';
-
-/** A candidate that has been tried, and a sentence about what the trial has shown. */
-export interface FixOffer {
-  readonly candidate: FixCandidate;
-  readonly outcome: string;
-  /** Set by the search in a chain if the edited text is a whole proof. */
-  readonly completesProof?: boolean;
-}
 
 /** Each of these sentences claims only what was checked. */
 export const OUTCOMES = {
@@ -38,7 +29,10 @@ export function completionOutcome(verdict: FinalVerdict, size?: string): string 
  * The outcome of an edit after which a second one makes the chain reach its end.
  * @param verdict the verdict on the text after both edits
  */
-export function secondEditOutcome(verdict: FinalVerdict, { keepsError = false } = {}): string {
+export function secondEditOutcome(
+  verdict: FinalVerdict,
+  { keepsError }: { readonly keepsError?: boolean },
+): string {
   const effect = verdict.word === 'accepted' ? 'completes the proof' : 'makes every step hold';
   return keepsError
     ? `This error remains after that edit, but one more ${effect}.`

@@ -1,9 +1,10 @@
 import type { Model } from '../../kernel/model/model.js';
 import { UnionFind } from '../../support/collections/union-find.js';
 import type { ParsedTerm } from '../read/terms.js';
+import type { Scored } from './search.js';
 import type { KeyPair, SignState } from './sign-states.js';
 
-export interface SurveyedSign extends SignState {
+export interface ScoredSign extends SignState {
   readonly term: ParsedTerm;
 }
 
@@ -11,7 +12,9 @@ export interface SurveyedSign extends SignState {
 const UNREADABLE = 100;
 
 /** How far a draft has got: which of its signs hold, and what their links connect. */
-export class DraftSurvey {
+export class ScoredDraft implements Scored {
+  /** False signs, trivial or unproven signs, executions joined (negated), and separate pieces. */
+  readonly score: readonly number[];
   readonly #nodes = new Map<string, number>();
   readonly #components: UnionFind;
 
@@ -20,7 +23,7 @@ export class DraftSurvey {
    * @param unreadable the lines that were left out, so that they do not hide the others
    */
   constructor(
-    readonly signs: ReadonlyMap<string, SurveyedSign>,
+    readonly signs: ReadonlyMap<string, ScoredSign>,
     readonly unreadable: readonly number[],
     readonly model: Model,
   ) {
@@ -30,20 +33,14 @@ export class DraftSurvey {
     this.#components = new UnionFind(this.#nodes.size);
     for (const [before, after] of links)
       this.#components.union(this.#nodes.get(before)!, this.#nodes.get(after)!);
+
+    const weak = this.#count((sign) => isTrivial(sign) || this.isUnproven(sign));
+    const { sets } = this.#components;
+    this.score = [this.falseSigns, weak, sets - this.#nodes.size, sets];
   }
 
   get falseSigns(): number {
     return UNREADABLE * this.unreadable.length + this.#count(({ isFalse }) => isFalse);
-  }
-
-  /**
-   * The numbers by which edits are ranked, where less is better: false signs, signs that are
-   * trivial or unproven, executions joined (negated), and separate pieces.
-   */
-  get score(): readonly number[] {
-    const weak = this.#count((sign) => isTrivial(sign) || this.isUnproven(sign));
-    const { sets } = this.#components;
-    return [this.falseSigns, weak, sets - this.#nodes.size, sets];
   }
 
   /** Whether the links lead from α^0 to α^n. */
@@ -75,7 +72,7 @@ export class DraftSurvey {
    * Whether an edit gives some ~ other executions that this draft has already connected, so that
    * the step leads back instead of forwards.
    */
-  isRetracedBy(edited: DraftSurvey): boolean {
+  isRetracedBy(edited: ScoredDraft): boolean {
     return [...edited.signs].some(([id, { term, links }]) => {
       if (term.sign !== '~' || !links.every((pair) => this.#connects(pair))) return false;
       const { links: held = [], failures = [], gaps = [] } = this.signs.get(id) ?? {};
@@ -102,20 +99,15 @@ export class DraftSurvey {
     return [...this.signs.values()].flatMap(pairsOf);
   }
 
-  #count(test: (sign: SurveyedSign) => boolean): number {
+  #count(test: (sign: ScoredSign) => boolean): number {
     return [...this.signs.values()].filter(test).length;
   }
 }
 
 /** Whether a ~ or ≈ has the same execution on both sides in every instance. */
-export function isTrivial({ term, isFalse, links, gaps }: SurveyedSign): boolean {
+export function isTrivial({ term, isFalse, links, gaps }: ScoredSign): boolean {
   const isStep = (term.sign === '~' || term.sign === '≈') && term.value.kind !== 'ellipsis';
   return (
     isStep && !isFalse && gaps.length === 0 && links.every(([before, after]) => before === after)
   );
-}
-
-/** Compares two scores. The result is negative if the first one is better. */
-export function compareScores(one: readonly number[], other: readonly number[]): number {
-  return one.map((value, i) => value - other[i]!).find((difference) => difference !== 0) ?? 0;
 }
