@@ -10,6 +10,7 @@ import { verdictAfter } from '../fix/edit-verdict.js';
 import { EditGate } from '../fix/gate.js';
 import { validSteps } from '../next/valid-steps.js';
 import { lastingReason } from '../verdict/explain-shortfall.js';
+import { nounOf } from '../verdict/goal.js';
 
 /**
  * If a chain is a whole proof before its first error, returns the fix that turns the later steps
@@ -46,7 +47,7 @@ export async function surplusStepsFix(
   const { shortfalls } = await verdictAfter({ source, lines }, edits);
   const reason = lastingReason(shortfalls);
   const progress = reason ? 'the chain already reaches its end' : 'the proof is already complete';
-  const caveat = reason ? ` Even so, the file ${reason}.` : '';
+  const caveat = reason ? ` Even so, the ${nounOf(source.goal)} ${reason}.` : '';
   return {
     hint:
       `${progress} at line ${end.at.line}, so the later steps can go. ` +

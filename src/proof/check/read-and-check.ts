@@ -163,7 +163,7 @@ async function checkAsPieces(
 
   input.reading.note(
     secondPieceAt,
-    'this line does not continue the chain, so the file was read as separate statements',
+    'this line does not continue the chain, so the text was read as separate statements',
   );
   return checkAsStatements(input, options);
 }

@@ -1,4 +1,5 @@
 import { lastingReason } from '../verdict/explain-shortfall.js';
+import type { TextNoun } from '../verdict/goal.js';
 import type { FinalVerdict } from '../verdict/judge.js';
 
 /** Each of these sentences claims only what was checked. */
@@ -16,13 +17,17 @@ export const OUTCOMES = {
  * @param verdict the verdict on the edited text
  * @param size the only size for which that is known, if the text is written for any
  */
-export function completionOutcome(verdict: FinalVerdict, size?: string): string {
+export function completionOutcome(
+  verdict: FinalVerdict,
+  size?: string,
+  noun: TextNoun = 'file',
+): string {
   const restriction = size === undefined ? '' : ` for ${size}`;
   if (verdict.word === 'accepted') {
     return `The proof is then complete${restriction}.`;
   }
   const reason = lastingReason(verdict.shortfalls);
-  return `Every step then holds${restriction}${reason ? `, but the file ${reason}` : ''}.`;
+  return `Every step then holds${restriction}${reason ? `, but the ${noun} ${reason}` : ''}.`;
 }
 
 /**

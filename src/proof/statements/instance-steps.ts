@@ -75,7 +75,7 @@ function tooManyMembers(end: ParsedTerm): Invalid {
   return invalid(
     'chain.too-large',
     positionIn(end, end.signAt, undefined),
-    `with this ellipsis, the file exceeds the limit of ${grouped(MAX_EXECUTIONS)} executions, ` +
+    `with this ellipsis, the text exceeds the limit of ${grouped(MAX_EXECUTIONS)} executions, ` +
       'counting large ones as several',
     'use fewer processes, or write a proof with lemmas, which has no such limit',
   );
