@@ -32,6 +32,7 @@ import { skippedBetaCause } from './skipped-beta.js';
 import { slideNotationHint } from './slide-notation.js';
 import { unknownProcessCause } from './unknown-process.js';
 import { unprovableModelHint } from './unprovable-model.js';
+import { unrestoredCause } from './unrestored.js';
 
 /** For each fault, its cause in the lecture's terms, if that says more than the usual hint. */
 export async function causesOf(
@@ -124,7 +125,7 @@ async function causeInLink(
   checked: RejectedChain,
   draft: FaultyDraft | undefined,
 ): Promise<FaultCause | undefined> {
-  const cause = linkCause(fault, checked);
+  const cause = await linkCause(fault, checked, draft);
   if (draft === undefined) return cause;
 
   // The planner is loaded on demand, to keep the library's first script small.
@@ -141,7 +142,11 @@ async function causeInLink(
   return { hint, reason, hasNextLine };
 }
 
-function linkCause(fault: ChainFault, checked: RejectedChain): FaultCause | undefined {
+async function linkCause(
+  fault: ChainFault,
+  checked: RejectedChain,
+  draft: FaultyDraft | undefined,
+): Promise<FaultCause | undefined> {
   if (fault.kind !== 'rejected' || fault.isGap) return undefined;
   const { rejected, at } = fault;
   const standings = 'standings' in rejected.fault ? rejected.fault.standings : [];
@@ -151,7 +156,7 @@ function linkCause(fault: ChainFault, checked: RejectedChain): FaultCause | unde
     .map((it) => `p${it.process + checked.first}`);
   if (witnesses.length === 0)
     return (
-      unrestoredCause(rejected, checked) ??
+      (await unrestoredCause(rejected, checked, fault.isStatement ? undefined : draft?.source)) ??
       newInputCause(rejected, checked) ??
       earlyCrashCause(rejected, checked) ??
       informerCause(rejected, checked) ??
@@ -177,31 +182,6 @@ function stillCrashedHint(
     after.crashes.length === 0 && before.inputs.join() === after.inputs.join();
   if (!crash || !isOnlyDifference) return undefined;
   return `p${crash.process + first} still crashes here; restore its messages, with one ~ for each`;
-}
-
-/** All failures are in use, and the next process starts to fail. */
-function unrestoredCause(
-  { before, execution, fault }: Rejected,
-  { model, first }: RejectedChain,
-): FaultCause | undefined {
-  if (
-    !before ||
-    !execution ||
-    !('standings' in fault || fault.code === 'execution.too-many-crashes')
-  )
-    return undefined;
-  const earlier = faultyIn(before);
-  const later = faultyIn(execution);
-  const next = [...later].find((it) => !earlier.has(it));
-  if (next === undefined || earlier.size === 0 || earlier.size < model!.f) return undefined;
-  const dropped = [...earlier].filter((it) => !later.has(it));
-  const toRestore = dropped.length > 0 ? dropped : [...earlier];
-  const name = list(
-    toRestore.map((it) => `p${it + first}`),
-    'or',
-  );
-  const remedy = `before p${next + first} fails, deliver its lost messages again, one at a time`;
-  return { ...causeWith(`${name} was not restored`, remedy), toRestore };
 }
 
 /** An input changes while others still hear its process. */

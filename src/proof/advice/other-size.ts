@@ -4,7 +4,6 @@ import { provableRounds, whyNoProof } from '../../similarity/generate/provable.j
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
 import type { ModelLine } from '../../support/input/header.js';
-import { capitalize } from '../../support/text/capitalize.js';
 import { count } from '../../support/text/count.js';
 import { checkAgain } from '../check/check-again.js';
 import type { CheckedChain } from '../check/checked-chain.js';
@@ -43,7 +42,9 @@ function processCountCause(draft: FaultyDraft, modelLine: ModelLine): FaultCause
     .map(({ tokens }) => tokens.filter(({ kind }) => kind === 'input').length)
     .filter((length) => length > 0);
   const [n = model.n] = lengths;
-  const isUsual = lengths.filter((length) => length === n).length > lengths.length / 2;
+  const uses = lengths.filter((length) => length === n).length;
+  // A single number among names is more likely a stray one than a sign of another n.
+  const isUsual = uses > lengths.length / 2 && (uses > 1 || terms.length <= 2);
   const namesMore = tokensOf(draft, 'process', 'witness').some(
     ({ text }) => Number(text) >= n + checked.first,
   );
@@ -55,8 +56,9 @@ function processCountCause(draft: FaultyDraft, modelLine: ModelLine): FaultCause
   if (modelFault(resized)) return causeWith(reason, remedy);
 
   const hasProof = asksForBound(checked.requirements) && !whyNoProof(model);
-  const noProof = hasProof && whyNoProof(resized);
-  if (noProof) return { hint: `${remedy}. ${capitalize(noProof)}`, isBeyondFix: true };
+  if (hasProof && whyNoProof(resized)) {
+    return { ...causeWith(reason, remedy), isBeyondFix: true };
+  }
   return {
     ...causeWith(reason, `write n=${n} there`),
     edits: [settingField(lines, modelLine, 'n', n)],

@@ -1,4 +1,6 @@
+import { whyNoProof } from '../../similarity/generate/provable.js';
 import { isUnparsed } from '../faults/faults.js';
+import { asksForBound } from '../requirements/requirements.js';
 import { chainEvidence, type ProofEvidence } from '../verdict/evidence.js';
 import type { CheckedChain, RejectedChain } from './checked-chain.js';
 
@@ -30,9 +32,20 @@ async function faultEvidence(
   const pieces = checked.source?.hasPieces ? await import('./pieces.js') : undefined;
   const { model, faulty, lacks } = (await pieces?.asPieces(checked)) ?? checked;
 
-  if (model && lacks) {
+  if (model === undefined) {
+    return { kind: 'invalid' };
+  }
+  if (lacks) {
     return { kind: 'lacking', model, lacks };
   }
-  const isUnreadable = model === undefined || (isUnparsed(faulty) && !listsAllErrors);
+
+  // At a size that has no proof, even a right statement may have no instance.
+  const [fault] = faulty.faults;
+  const lacksInstance = fault.kind === 'unreadable' && fault.lacksInstance;
+  const isInVain =
+    lacksInstance &&
+    asksForBound(checked.requirements) &&
+    whyNoProof({ ...model, rounds: model.f });
+  const isUnreadable = isUnparsed(faulty) && !listsAllErrors && !isInVain;
   return { kind: isUnreadable ? 'invalid' : 'rejected' };
 }

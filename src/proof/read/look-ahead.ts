@@ -91,8 +91,8 @@ async function parseFirstSteps(
   let hasStopped = false;
   for await (const chunk of buffer.chunks()) {
     hasStopped ||= reader.write(chunk) !== undefined;
-    // Statements are read to the end before they are checked, so buffering the rest delays nothing.
-    if (buffer.isFull || (hasStopped && !steps.hasStatements)) {
+    // Only a long plain chain is streamed. Statements, and the fix for an error, need all the text.
+    if (buffer.isFull || (hasStopped && !steps.hasStatements && steps.terms >= FIRST_STEPS)) {
       return steps;
     }
   }

@@ -8,7 +8,14 @@ import { defaultRounds } from '../../model/failures/whole-bound.js';
 import { chainProblem, type Validity } from '../../model/problem/problem.js';
 import { questionOf, statedProblem } from '../../model/problem/question.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
-import type { ModelGrammar, ModelLine } from '../../support/input/header.js';
+import { FORMATS } from '../../support/input/format.js';
+import {
+  type ModelGrammar,
+  type ModelLine,
+  normalizeModelLine,
+  readModelLine,
+} from '../../support/input/header.js';
+import { textLine } from '../../support/input/lines.js';
 
 /* The model line of a chain, such as `n=3 f=1 rounds=1`. */
 
@@ -45,6 +52,16 @@ export function modelGrammar(version: number, supplied: SuppliedModel): ModelGra
     example: 'n=3 f=1 rounds=1',
     mayBeMissing: completeModel(supplied) !== undefined,
   };
+}
+
+/** The only key that the model of simplices adds to that of a chain. */
+const AGREEMENT = /\sagreement=\d+/;
+
+/** Whether a text is a whole model line, with both n and f. */
+export function isModelLine(text: string): boolean {
+  const line = textLine(normalizeModelLine(text.replace(AGREEMENT, '')), 1);
+  const grammar = modelGrammar(FORMATS.chain.latest, {});
+  return line !== undefined && readModelLine(line, grammar).kind === 'model';
 }
 
 /** The supplied model, if it is valid and can replace the whole model line. */

@@ -8,6 +8,7 @@ import { PatternFault } from '../../model/notation/parse-pattern.js';
 import { ELLIPSIS } from '../../model/notation/signs.js';
 import { invalid, toInvalid } from '../../support/input/diagnostic.js';
 import { type TextLine, typedPosition, typedSpan } from '../../support/input/lines.js';
+import { SECOND_PROOF } from '../../support/input/text-reader.js';
 import { quote } from '../../support/text/json.js';
 import { editFor } from './hints/correction.js';
 import { indexLimitIn } from './hints/index-limits.js';
@@ -19,6 +20,7 @@ import {
   unexpected,
   unexpectedInPattern,
 } from './hints/syntax-hint.js';
+import { isModelLine } from './model-line.js';
 import type { Unreadable } from './step.js';
 import { type LineTerm, type ParsedTerm, termsOf } from './terms.js';
 
@@ -128,6 +130,10 @@ function startFault(
   if (count > 0 && isTrial) return UNEXPLAINED;
   const at = typedPosition(line, indent);
   const { typed } = typedSpan(line, indent);
+  if (count > 0 && isModelLine(typed)) {
+    const hint = 'move the second proof to its own file, or delete this line';
+    return invalid('format.syntax', at, SECOND_PROOF, hint);
+  }
   const leftover = count > 0 && isPlain && leftoverIn(text, false);
   if (leftover) return invalid('format.syntax', at, leftover.message, leftover.hint);
   if (count > 0) return syntaxError(notALink(text, at, typed), line);

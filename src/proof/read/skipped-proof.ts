@@ -2,14 +2,11 @@ import { parseClause } from '../../model/notation/clause.js';
 import { isExecution } from '../../model/notation/parse.js';
 import { PatternFault } from '../../model/notation/parse-pattern.js';
 import type { Position } from '../../support/input/diagnostic.js';
-import { FORMATS } from '../../support/input/format.js';
-import { normalizeModelLine, readModelLine } from '../../support/input/header.js';
-import { textLine } from '../../support/input/lines.js';
 import type { Reading } from '../../support/input/reading.js';
 import { indexOfJsonProof } from '../../support/input/recognition/declaration.js';
 import { WINDOW_LINE } from '../../support/input/recognition/recognize.js';
 import { plainNotation } from './markup/markup.js';
-import { modelGrammar } from './model-line.js';
+import { isModelLine } from './model-line.js';
 import { ONLY_ELLIPSIS } from './parse-line.js';
 import { type LineTerm, termsOf } from './terms.js';
 
@@ -54,15 +51,6 @@ function startsTextProof(typed: string, nextLine: string): boolean {
 
 const THEOREM_HEADING = /^\s*theorem:\s*$/;
 const LEMMA_STEP = /^\s+for each\b.*:\s*$/;
-
-/** The only key that the model of simplices adds to that of a chain. */
-const AGREEMENT = /\sagreement=\d+/;
-
-function isModelLine(text: string): boolean {
-  const line = textLine(normalizeModelLine(text.replace(AGREEMENT, '')), 1);
-  const grammar = modelGrammar(FORMATS.chain.latest, {});
-  return line !== undefined && readModelLine(line, grammar).kind === 'model';
-}
 
 function isChainLine(text: string): boolean {
   const terms = [...termsOf(text)];

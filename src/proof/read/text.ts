@@ -81,15 +81,19 @@ export class ChainGrammar<Result, Body extends ChainBody<Result>> implements Tex
   }
 
   missingModel(lines: readonly TextLine[]): Unreadable | undefined {
-    if (!lines.some(({ text }) => /[~≈]/.test(plainNotation(text)))) return undefined;
     const [line] = lines as [TextLine];
+    const at = typedPosition(line, line.indent);
+    const modelLine = lines.find(({ text }) => /^\s*n\s*=/i.test(text));
+    if (modelLine) {
+      const hint = `move line ${modelLine.number} to the top, or comment out the text above it`;
+      return invalid('format.syntax', at, 'the model line must come first', hint);
+    }
+
+    if (!lines.some(({ text }) => /[~≈]/.test(plainNotation(text)))) return undefined;
     const hint = this.reading.expectsHeader
       ? 'add a line such as "n=4 f=1" above the chain'
       : 'pass -n and -f, as in -n 4 -f 1';
-    return {
-      ...invalid('format.syntax', typedPosition(line, line.indent), NO_MODEL, hint),
-      lacksModel: true,
-    };
+    return { ...invalid('format.syntax', at, NO_MODEL, hint), lacksModel: true };
   }
 
   model(line: ModelLine): Diagnostic | undefined {

@@ -291,3 +291,19 @@ test.each([
   expect(stderr).toContain(words);
   expect(Buffer.from(await files.readWhole('a.chain')).toString()).toBe(text);
 });
+
+test('one run of --fix turns a proof with a title and sentences into an accepted one', async () => {
+  const path = join(folder, 'prose.chain');
+  const fixed = [
+    '# Homework 3',
+    'n=3 f=1',
+    '# We flip one input at a time.',
+    'α^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1} # (by the slides)',
+    '# QED',
+  ].join('\n');
+  writeFileSync(path, fixed.replaceAll('# ', ''));
+
+  expect((await sameview(['check', path])).stdout).toMatch(/^invalid/m);
+  expect((await sameview(['check', path, '--fix'])).exit).toBe(0);
+  expect(read(path)).toBe(fixed);
+});

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CHECK_RESULT } from '../../../src/commands/check/result.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { slowTest } from '../../law.js';
-import { PROOFS } from '../fix/drafts.js';
+import { LEMMAS, PROOFS } from '../fix/drafts.js';
 
 async function hintFor(line: string, stdin = ''): Promise<string> {
   const { stdout } = await sameview(`check ${line} --reporter json`, { stdin });
@@ -93,4 +93,42 @@ test('a scenario has the error that is reported for the pieces', async () => {
     model: { n: 3, f: 1, rounds: 1 },
     diagnostics: [{ code: 'link.witness-faulty', at: { line: 7 } }],
   });
+});
+
+test.each([
+  ['00000 ≈ 00000 p0@1-p4 p4@2 ≈ 00000 p0@1-p4 p4@2 p3@2', 2, /^p4 was not restored/],
+  ['00000 ≈ 00000 p0@2 ≈ 00000 p0@2 p4@2 ≈ 00000 p0@2 p4@2 p3@2', 2, /^p4 was not restored/],
+  ['00000 ≈ 00000 p4@2 ≈ 00000 p0@2 p4@2 ≈ 00000 p0@2 p4@2 p3@2', 2, /^p0 was not restored/],
+  ['00000 ≈ 00000 p0@1-p4 ≈ 00000 p0@1-p4 p3@1', 1, /^p3 cannot fail yet.*once p0 is silent/],
+  ['00000 ≈ 10000 p0@1 ≈ 10000 p0@1 p3@1', 1, /^p0 was not restored/],
+])(
+  'in %s, the process that is being silenced is not offered for restoring',
+  async (chain, f, hint) => {
+    expect(await hintFor('-', `n=5 f=${f}\n${chain}`)).toMatch(hint);
+  },
+);
+
+test.each([`${PROOFS['one line'][1]}\n~ 2`, `${PROOFS['one line'][1]}\n~ 01010`, '00 ~ 00 p0@1'])(
+  'the hint for %j states no other model than that of the file',
+  async (chain) => {
+    expect(await hintFor('-', `n=3 f=1\n${chain}`)).not.toMatch(/n=[^3]/);
+  },
+);
+
+test('a statement without instances is rejected only at a size that has no proof', async () => {
+  const tooSmall = await sameview('check - -n 2', { stdin: PROOFS['one line'].join('\n') });
+  const empty = await sameview('check -', { stdin: 'n=3 f=1\nα_n^i ~ α^i' });
+
+  expect(tooSmall.stdout).toMatch(/^rejected: .*no chain can prove the bound/m);
+  expect(empty.stdout).toMatch(/^invalid: /m);
+});
+
+test.each([
+  ['chains', `sameview/chain 1\n${PROOFS.plain.join('\n')}`],
+  ['chains without a header', PROOFS['one line'].join('\n')],
+  ['proofs with lemmas', LEMMAS],
+])('two %s in one file are reported as a second proof', async (_, proof) => {
+  const { stdout } = await sameview('check -', { stdin: `${proof}\n${proof}` });
+
+  expect(stdout).toContain(`:${proof.split('\n').length + 1}:1: format.syntax: a second proof`);
 });
