@@ -1,4 +1,5 @@
 import { lastingReason } from '../proof/verdict/explain-shortfall.js';
+import { nounOf } from '../proof/verdict/goal.js';
 import type { Answer } from '../report/answer.js';
 import { proofStatus } from '../report/chain/status.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
@@ -27,6 +28,7 @@ import { firstOption } from './options/naming.js';
 import { formatOption, outputOption } from './options/output.js';
 import { withQuestion } from './options/problem.js';
 import { formatOf } from './options/specs/output.js';
+import { isQuoted } from './proof/chain-argument.js';
 import { findProof } from './proof/find-proof.js';
 
 const FORMATS = ['chain', 'json', 'ndjson'] as const;
@@ -91,7 +93,8 @@ async function expandFile(
   const expanded = await describedChain(context, found, options);
   if ('chain' in expanded) {
     const { chain, first } = expanded;
-    const { name: status, note } = proofStatus(expanded);
+    const noun = nounOf({ isQuoted: isQuoted(file) });
+    const { name: status, note } = proofStatus(expanded, { noun });
     const document = chainText(chain, { ...options, format, first });
     return {
       outcome: 'holds',

@@ -49,7 +49,7 @@ export interface Scored {
 
 export type ScoredTrial<Result> = EditTrial<Result> & { readonly result: Result };
 
-/** An edit that gets no further may still be the first of two, unless it is refused. */
+/** An edit that gets no further may still be the first of two, unless the gate rejects it. */
 export type EditProgress = 'further' | 'no-further' | 'refused';
 
 export interface EditedDraft<Result extends Scored> {

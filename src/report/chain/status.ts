@@ -1,6 +1,7 @@
 import type { CheckedChain } from '../../proof/check/checked-chain.js';
 import { positionOf } from '../../proof/faults/faults.js';
 import { isLasting, predicateOf } from '../../proof/verdict/explain-shortfall.js';
+import type { TextNoun } from '../../proof/verdict/goal.js';
 import type { FinalVerdict, Shortfall } from '../../proof/verdict/judge.js';
 import type { Position } from '../../support/input/diagnostic.js';
 
@@ -31,6 +32,7 @@ interface StatusDetails {
   readonly hasContradiction?: boolean;
   /** Where the chain is rejected or cannot be decided. */
   readonly at?: Position | undefined;
+  readonly noun?: TextNoun;
 }
 
 /** Words a file's verdict. A proof needs no note, and neither does the start of a long chain. */
@@ -57,9 +59,12 @@ function noteOn({ status, verdict }: JudgedFile, details: StatusDetails): string
     : `this chain is ${verdict.word}${place}; "sameview check" shows why`;
 }
 
-function noteOnShortfall(shortfall: Shortfall, { hasContradiction }: StatusDetails): string {
+function noteOnShortfall(
+  shortfall: Shortfall,
+  { hasContradiction, noun = 'file' }: StatusDetails,
+): string {
   if (isLasting(shortfall)) {
-    return `this proof is unfinished, because the file ${predicateOf(shortfall)}`;
+    return `this proof is unfinished, because the ${noun} ${predicateOf(shortfall)}`;
   }
   if (shortfall.kind === 'gap') {
     return 'this is a sketch and not a finished proof, because it leaves out links';

@@ -71,6 +71,11 @@ test('a sketch in quotes is unfinished for verify, and is not called a file', as
   }
 });
 
+test.each(['draw', 'expand'])('%s does not call a chain in quotes a file', async (command) => {
+  const { stderr } = await sameview([command, `n=4 f=2 rounds=1\n${ONE_LINE}`]);
+  expect(stderr).toContain('unfinished, because the chain is about 1 round');
+});
+
 test('a sketch in a file is still called a file', async () => {
   const files = { 'draft.chain': 'sameview/chain 1\nn=3 f=1\nα^0 ≈ α^3\n' };
   const { stdout } = await inMemory(['check', 'draft.chain'], { files });

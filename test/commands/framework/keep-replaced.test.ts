@@ -65,7 +65,7 @@ test('if the copy fails, the file stays as it is', async () => {
   expect(readdirSync(folder).sort()).toEqual(['.sameview-backups', 'mine.chain']);
 });
 
-test('a search of the folder passes over the copies in silence', async () => {
+test('a search of the folder skips the copies in silence', async () => {
   const path = write('mine.chain', 'sameview/chain 1\nn=3 f=1\n000\n~p0 111\n');
   await sameview(`generate -n 3 -f 1 -o ${path}`);
 

@@ -111,7 +111,9 @@ test.each([
 test.each([`${PROOFS['one line'][1]}\n~ 2`, `${PROOFS['one line'][1]}\n~ 01010`, '00 ~ 00 p0@1'])(
   'the hint for %j states no other model than that of the file',
   async (chain) => {
-    expect(await hintFor('-', `n=3 f=1\n${chain}`)).not.toMatch(/n=[^3]/);
+    const hint = await hintFor('-', `n=3 f=1\n${chain}`);
+    expect(hint).toMatch(/write (one digit|3 inputs)/);
+    expect(hint).not.toMatch(/n=[^3]/);
   },
 );
 

@@ -50,7 +50,7 @@ function linesOf(item: Item, heading: string, indent: string): readonly string[]
     const [i = '0', j = '0', k = '0'] = item;
     return [`X_{${i},${j},${k}} ~ X_{${i},${j},${k}} p0@1-p1`];
   }
-  // A list such as `i to 0` is refused, because its author may mean it to count down.
+  // A list such as `i to 0` is rejected, because its author may mean it to count down.
   const form = /\d/.test(item.from) ? heading : 'for A ≤ V ≤ B:';
   const clause = form.replace('V', item.variable).replace('A', item.from).replace('B', item.to);
   const body = item.body.flatMap((inner) => linesOf(inner, heading, indent));

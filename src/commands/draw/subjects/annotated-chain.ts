@@ -3,6 +3,7 @@ import { formatExecution } from '../../../model/notation/notation.js';
 import type { KeptStep } from '../../../proof/check/kept-steps.js';
 import { ProofLevel } from '../../../proof/levels/level.js';
 import { contradictionAt } from '../../../proof/levels/level-words.js';
+import { nounOf } from '../../../proof/verdict/goal.js';
 import { proofStatus } from '../../../report/chain/status.js';
 import { fileStatements } from '../../../report/figure-content/statement-rows.js';
 import {
@@ -16,6 +17,7 @@ import { once } from '../../../support/collections/lazy.js';
 import { runToEnd } from '../../../support/work.js';
 import { type DescribedChain, describedChain } from '../../chain/described-chain.js';
 import type { Context } from '../../framework/host/context.js';
+import { isQuoted } from '../../proof/chain-argument.js';
 import { hasLevels } from '../figures/levels.js';
 import type { DrawRequest } from '../request.js';
 import { namesIn } from '../style.js';
@@ -48,7 +50,10 @@ export async function readStructure(
     first,
     isGenerated: false,
     annotations: hasLemmas ? { ...annotations, hasOwnWitness: () => true } : annotations,
-    status: proofStatus(described, { hasContradiction }),
+    status: proofStatus(described, {
+      hasContradiction,
+      noun: nounOf({ isQuoted: isQuoted(proof.file) }),
+    }),
   });
 }
 

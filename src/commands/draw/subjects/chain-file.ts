@@ -3,6 +3,7 @@ import { evidenceOf } from '../../../proof/check/evidence.js';
 import { type ReadExcerpt, readExcerpt } from '../../../proof/check/read-excerpt.js';
 import { falseStepOf } from '../../../proof/faults/false-step.js';
 import { fileVerdict } from '../../../proof/verdict/file-verdict.js';
+import { nounOf, type TextNoun } from '../../../proof/verdict/goal.js';
 import type { FinalVerdict } from '../../../proof/verdict/judge.js';
 import { type ProofStatus, placeOf, proofStatus } from '../../../report/chain/status.js';
 import { chainDecisions } from '../../../report/figure-content/chain-decisions.js';
@@ -21,6 +22,7 @@ import { perform } from '../../framework/host/perform.js';
 import { MAX_EXECUTIONS } from '../../framework/output/figure-limits.js';
 import { assertSameProblem } from '../../model/question.js';
 import { modelRequirements } from '../../options/requirements.js';
+import { isQuoted } from '../../proof/chain-argument.js';
 import { renumberingOf } from '../../proof/renumbering.js';
 import { maySummarise, readingLimit, tooLongError } from '../file-limits.js';
 import {
@@ -72,7 +74,13 @@ export async function readChainFile(
     excerpt: isRow ? excerpt : { ...excerpt, forced: undefined },
     checked,
     generated: maySummarise(request) ? await generatedOriginal(context, checked) : undefined,
-    status: statusOf(excerpt, checked, verdict, request),
+    status: statusOf(
+      excerpt,
+      checked,
+      verdict,
+      request,
+      nounOf({ isQuoted: isQuoted(proof.file) }),
+    ),
   };
 }
 
@@ -159,6 +167,7 @@ function statusOf(
   checked: CheckedChain,
   verdict: FinalVerdict,
   { style }: DrawRequest,
+  noun: TextNoun,
 ): ProofStatus {
   const { status } = checked;
   const isEvident =
@@ -169,5 +178,5 @@ function statusOf(
 
   const hasContradiction =
     status === 'unfinished' && chainDecisions(excerpt, {}).contradiction !== undefined;
-  return proofStatus({ status, verdict }, { hasContradiction, at: placeOf(checked) });
+  return proofStatus({ status, verdict }, { hasContradiction, at: placeOf(checked), noun });
 }

@@ -37,7 +37,7 @@ export function filesForCopies({ files, unwatchedFiles }: CommandHost): Files {
 
 /**
  * Writes a file. If its contents change, the previous ones are copied after the new ones are
- * complete and before those replace them, so a write that is refused or fails makes no copy.
+ * complete and before those replace them, so a write that fails makes no copy.
  * @returns the path of the copy, if there is one
  * @throws CommandError, also if the copy fails
  */
