@@ -91,8 +91,8 @@ test('a range that includes Byzantine windows gives a verdict for each size', as
 });
 
 test('a range names the size for which a file cannot be read', async () => {
-  const { stdout } = await run(['check', '-', '-n', '1..2'], 'f=1 rounds=1\nα_j^i ~ α_{j+1}^i');
-  expect(stdout).toContain(' as a chain for n=1; nothing is proven');
+  const { stdout } = await run(['check', '-', '-n', '3..4'], 'f=1 rounds=1\nα_2^i ~ α_3^i');
+  expect(stdout).toContain(' as a chain for n=3; nothing is proven');
 });
 
 test('an argument may have a model line and statements on several lines', async () => {

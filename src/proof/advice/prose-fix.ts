@@ -36,10 +36,15 @@ export async function proseFix(
   const candidates = errors
     .flatMap((error) => proseStart(error, untitled, model) ?? [])
     .map(({ line, offset }) => inserting(line, offset, `${marker} `));
+  const remaining = unreadableLines(editedLines(untitled, candidates), source);
+  // A text that is nothing but prose is no chain, and comments would only make it empty.
+  if (remaining.model === undefined) {
+    return undefined;
+  }
+
   // If a step cannot be read without its parentheses either, they may be a part of it.
-  const remaining = unreadableLines(editedLines(untitled, candidates), source).errors;
   const bodyEdits = candidates.filter(({ line }) =>
-    remaining.every(({ diagnostic }) => diagnostic.at?.line !== line),
+    remaining.errors.every(({ diagnostic }) => diagnostic.at?.line !== line),
   );
 
   const edits = [...titleEdits, ...bodyEdits];

@@ -39,13 +39,13 @@ async function faultEvidence(
     return { kind: 'lacking', model, lacks };
   }
 
-  // At a size that has no proof, even a right statement may have no instance.
+  // At a size that has no proof for even one round, even a right statement may have no instance.
   const [fault] = faulty.faults;
   const lacksInstance = fault.kind === 'unreadable' && fault.lacksInstance;
   const isInVain =
     lacksInstance &&
     asksForBound(checked.requirements) &&
-    whyNoProof({ ...model, rounds: model.f });
+    whyNoProof({ ...model, rounds: Math.max(model.rounds, 1) });
   const isUnreadable = isUnparsed(faulty) && !listsAllErrors && !isInVain;
   return { kind: isUnreadable ? 'invalid' : 'rejected' };
 }

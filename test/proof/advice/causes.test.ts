@@ -123,6 +123,9 @@ test('a statement without instances is rejected only at a size that has no proof
 
   expect(tooSmall.stdout).toMatch(/^rejected: .*no chain can prove the bound/m);
   expect(empty.stdout).toMatch(/^invalid: /m);
+
+  const oneRoundFewer = await sameview('check -', { stdin: 'n=3 f=2\nα_n^i ~ α^i' });
+  expect(oneRoundFewer.stdout).toMatch(/^invalid: /m);
 });
 
 test.each([

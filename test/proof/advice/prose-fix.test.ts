@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { proseFix } from '../../../src/proof/advice/prose-fix.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { editedLines } from '../../../src/support/input/fix.js';
+import { sameview } from '../../app/cli/sameview.js';
 import { draws } from '../../law.js';
 import { PROOFS } from '../fix/drafts.js';
 
@@ -125,4 +126,10 @@ test('no step, model line or clause is commented out, whichever typo it has', as
 
   await fc.assert(keepsNotation, { numRuns: draws(4000) });
   expect(fixes).toBeGreaterThan(0);
+});
+
+test('a text that is nothing but prose gets no fix, even if the options give a model', async () => {
+  const { exit, stdout } = await sameview('check - -n 4 -f 2', { stdin: 'no proof' });
+  expect(exit).toBe(2);
+  expect(stdout).not.toContain('# no proof');
 });
