@@ -17,6 +17,7 @@ import {
   exampleFor,
   notALink,
   type SyntaxAdvice,
+  severalWitnesses,
   unexpected,
   unexpectedInPattern,
 } from './hints/syntax-hint.js';
@@ -155,6 +156,8 @@ function notationFault(
   index: number,
 ): Unreadable {
   if (isTrial && 'expected' in fault) return UNEXPLAINED;
+  const witnesses = severalWitnesses(term, line);
+  if (witnesses) return syntaxError(witnesses, line);
   const limit = 'expected' in fault && indexLimitIn(term);
   if (limit)
     return invalid('format.syntax', typedPosition(line, limit.offset), limit.message, limit.hint);

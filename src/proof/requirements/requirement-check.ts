@@ -11,8 +11,10 @@ import type { ChainRequirements, RequirementFault } from './requirements.js';
  * excludes the links that fill gaps. `LinkCheck` checks the `claim`.
  */
 export class RequirementCheck {
-  /** The number of links between distinct executions. */
+  /** The number of valid links between distinct executions. */
   #distinctLinks = 0;
+  /** The number of valid links that only repeat an execution. */
+  #repeatingLinks = 0;
 
   constructor(
     readonly model: Model,
@@ -40,7 +42,10 @@ export class RequirementCheck {
       return { code: 'claim.execution', path: [], index, wanted, found };
     if (witnesses && index > 0 && witness === undefined && !needsNoWitness)
       return { code: 'claim.witness', path: [], link: index };
-    if (links !== undefined && before && !this.#isSame(before, found)) this.#distinctLinks++;
+    if (links !== undefined && before) {
+      if (this.#isSame(before, found)) this.#repeatingLinks++;
+      else this.#distinctLinks++;
+    }
     return undefined;
   }
 
@@ -51,8 +56,10 @@ export class RequirementCheck {
       return { code: 'claim.end', path: [], wanted: to, found };
     if (lastMessages && found && !hasSameMessages(found, lastMessages, this.model.rounds))
       return { code: 'claim.execution', path: [], index, wanted: undefined, found };
-    if (links !== undefined && this.#distinctLinks < links)
-      return { code: 'claim.links', path: [], found: this.#distinctLinks };
+    // An invalid link has its own error, and does not make the chain shorter.
+    const writtenLinks = index - this.#repeatingLinks;
+    if (links !== undefined && writtenLinks < links)
+      return { code: 'claim.links', path: [], found: writtenLinks };
     return mostLinks !== undefined && index > mostLinks
       ? { code: 'claim.links', path: [], found: index }
       : undefined;

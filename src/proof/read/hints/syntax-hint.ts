@@ -86,6 +86,27 @@ export function unexpected(
   return { diagnostic: diagnosticOf('format.syntax', at, message, hint), correction };
 }
 
+const FURTHER_WITNESSES = /^(?:\s*(?:[,/]|and|or)\s*p\d+)+(?=\s)/;
+
+/** Describes a link that lists its witnesses as a key does, as in `~p0,p2`. */
+export function severalWitnesses(
+  { witness, signAt, signEnd }: LineTerm,
+  line: TextLine,
+): SyntaxAdvice | undefined {
+  const further = witness !== undefined && FURTHER_WITNESSES.exec(line.text.slice(signEnd));
+  if (!further) {
+    return undefined;
+  }
+
+  const hint = `name only one of them, as in "${line.text.slice(signAt, signEnd)}"`;
+  const at = typedPosition(line, signEnd);
+  const span = { from: signEnd, to: signEnd + further[0].length };
+  return {
+    diagnostic: diagnosticOf('format.syntax', at, 'a link takes one witness', hint),
+    correction: { ...span, text: '', slips: ['several witnesses'] },
+  };
+}
+
 /** Replaces a text up to its `//` comment, which becomes a `#` comment. */
 function replacingCode(text: string, { text: code, slips }: CorrectedLine): Correction {
   const from = text.search(/\S/);

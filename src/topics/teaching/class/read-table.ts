@@ -115,7 +115,12 @@ interface ParsedRows {
   readonly end: 'text' | 'limit' | 'open-quote';
 }
 
-async function parseRows(text: string, separator: string, limit: number): Promise<ParsedRows> {
+async function parseRows(
+  text: string,
+  separator: string,
+  limit: number,
+  trimsEnds = true,
+): Promise<ParsedRows> {
   // This build also runs in the playground.
   const { parse, CsvError } = await import('csv-parse/browser/esm/sync');
   const rows: SavedRow[] = [];
@@ -127,6 +132,7 @@ async function parseRows(text: string, separator: string, limit: number): Promis
       record_delimiter: '\n',
       relax_column_count: true,
       relax_quotes: true,
+      rtrim: trimsEnds,
       skip_empty_lines: true,
       to: limit,
       on_record: (cells: string[], { lines }) => {
@@ -137,6 +143,10 @@ async function parseRows(text: string, separator: string, limit: number): Promis
     });
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
+    // With `rtrim`, the parser rejects a cell such as `"Bob" Reed`, which `relax_quotes` allows.
+    if (error.code === 'CSV_NON_TRIMABLE_CHAR_AFTER_CLOSING_QUOTE') {
+      return parseRows(text, separator, limit, false);
+    }
     return { rows, end: 'open-quote' };
   }
   return { rows, end: count === limit ? 'limit' : 'text' };

@@ -78,12 +78,12 @@ export function spellingsOf(name: string): readonly (readonly string[])[] {
   return spellings.map(wordsOf).filter((it) => it.length > 0);
 }
 
-/** Lower-case words without accents, apostrophes or joiners. */
+/** Lower-case words without accents, joiners, apostrophes or letters that look like one. */
 export function wordsOf(text: string): readonly string[] {
   const plain = text
     .normalize('NFD')
     .toLowerCase()
-    .replace(/[\p{M}\p{Join_Control}'’]/gu, '')
+    .replace(/[\p{M}\p{Join_Control}'’ʹʻʼʽʾʿ]/gu, '')
     .replaceAll('ß', 'ss');
   return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
 }

@@ -1,4 +1,6 @@
 import { asDetour } from '../../../draw/table/detour.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
 import { type DetourMessage, messageDetour } from '../../../similarity/generate/detour.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { type Names, processName } from '../../../support/text/names.js';
@@ -8,6 +10,7 @@ import {
   type MakeExercise,
   type PaperCopy,
   type PaperTask,
+  type ShortestChains,
   sizeFor,
 } from '../exercise.js';
 import { exposureOf } from '../giveaways.js';
@@ -83,11 +86,30 @@ export const detourExercise: MakeExercise = (source) => {
       form: formWithEnds(source, steps, BLANKS.length),
       solution: chainFile(source, steps),
       isDivisible: true,
+      shortest: shortestDetours(model, message, itemAt(steps, 0).execution.inputs),
       requirements: { ...sameEnds(model, steps), links: BLANKS.length + 1 },
     },
     answer: texts.example,
   };
 };
+
+/** A shortest detour hides the receiver's last message from any one bystander. */
+function shortestDetours(
+  model: Model,
+  message: DetourMessage,
+  inputs: Execution['inputs'],
+): ShortestChains {
+  const others = [...inputs.keys()].filter((p) => p !== message.sender && p !== message.receiver);
+  const detours = others.map((bystander, i) => {
+    const listener = itemAt(others, i - 1);
+    const steps = messageDetour(model, message, inputs, [{ to: bystander, witness: listener }]);
+    return steps.map(({ execution }) => execution);
+  });
+
+  const first = itemAt(detours, 0);
+  const between = detours.flatMap((executions) => executions.slice(1, -1));
+  return { from: itemAt(first, 0), to: itemAt(first, -1), links: first.length - 1, between };
+}
 
 /** Picks a message and the inputs, and returns a shortest detour that loses the message. */
 function randomDetour({ model, random }: ExerciseSource): {

@@ -9,6 +9,7 @@ import type { AnswerStep } from './answer-steps.js';
 import type { ChainPart } from './assignment.js';
 import { fairnessTest } from './fair-scores.js';
 import { type CreditCount, creditFor, type Marking } from './grade.js';
+import { missingLinks } from './missing-links.js';
 import { stepsPerInput } from './step-distance.js';
 import { type TaskEnds, taskEnds } from './task-ends.js';
 
@@ -50,15 +51,22 @@ interface ChainFindings {
 }
 
 /**
- * Returns what a wrong chain earns. The lines of a worksheet's form are counted. If the student has
- * chosen the length, the credit depends on the steps that are still missing.
+ * Returns what a wrong chain earns. A detour loses the links that it lacks, and the lines of any
+ * other form are counted. If the student has chosen the length, the credit depends on the steps
+ * that are still missing.
  */
 export function* partialCredit(
   steps: readonly AnswerStep[],
   model: Model,
-  { requirements, formLinks }: ChainPart,
+  { requirements, formLinks, shortest }: ChainPart,
   findings: ChainFindings,
 ): Work<ChainCredit> {
+  if (shortest) {
+    const missing = Math.max(1, yield* missingLinks(steps, model, shortest));
+    const { links } = shortest;
+    return creditFor({ unit: 'requiredLinks', right: links - missing, of: links });
+  }
+
   const fitsForm = formLinks !== undefined && steps.length - 1 <= formLinks;
   if (fitsForm || requirements.mostLinks !== undefined)
     return creditForLines(steps, model, requirements);

@@ -71,7 +71,9 @@ export function sectionsOf(text: string, names: PartNames): SplitText {
   const prose = normalised.map((it) => isProse(it) && names.inHeading(it) === undefined);
   const form = (number: number) =>
     lines.map((it, i) => (prose[i] || exerciseOfLine[i] === number ? it : '')).join('\n');
-  const chains = chainsIn(normalised, names);
+  const blocks = chainsIn(normalised, names);
+  const answered = [...blocks.map(({ part }) => part), ...[...numbers].map((it) => `answer${it}`)];
+  const chains = [...blocks, ...inlineChainsIn(normalised, names, answered)];
   if (chains.length > MAX_CHAINS) return UNSPLIT;
   const sections = [
     ...chains.map(({ part, from, to }) => ({
@@ -134,7 +136,7 @@ export function isProse(line: string): boolean {
 function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlock[] {
   const blocks: ChainBlock[] = [];
   let currentHeading: string | undefined;
-  const plain = lines.map((it) => plainNotation(it.replace(/[#%].*/s, '')).trim());
+  const plain = lines.map(plainCode);
   for (const [i, line] of lines.entries()) {
     const last = blocks.at(-1);
     const { stage, isContinuation, isStatement } = roleOf(plain, i, last, currentHeading);
@@ -148,6 +150,38 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlo
     currentHeading = undefined;
   }
   return joinStrayExecutions(blocks).filter((it) => it.to > it.from);
+}
+
+/**
+ * Finds the chains that have several executions on a line, below the heading of a part that has no
+ * other answer. Anywhere else, such a line may only state the goal or the conclusion.
+ */
+function inlineChainsIn(
+  lines: readonly string[],
+  names: PartNames,
+  answered: readonly (string | undefined)[],
+): readonly ChainBlock[] {
+  const blocks: ChainBlock[] = [];
+  let part: string | undefined;
+  let open: ChainBlock | undefined;
+  for (const [i, line] of lines.entries()) {
+    const heading = names.inHeading(line);
+    if (heading !== undefined) {
+      part = answered.includes(heading) ? undefined : heading;
+      open = undefined;
+    } else if (part !== undefined && isWholeStatement(plainCode(line))) {
+      if (open === undefined) {
+        open = { part, from: i, to: i, stage: FIRST_EXECUTION };
+        blocks.push(open);
+      }
+      open.to = i;
+    }
+  }
+  return blocks;
+}
+
+function plainCode(line: string): string {
+  return plainNotation(line.replace(/[#%].*/s, '')).trim();
 }
 
 /** What line `i` is to the block above it. */
