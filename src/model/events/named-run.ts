@@ -21,6 +21,10 @@ export interface NamedRun {
   readonly timeOf?: (event: EventPosition) => number;
   /** For a log: whether there may be messages that its clocks do not show. */
   readonly hasUnknownMessages?: boolean;
+  /** For a log: the events that seem to receive such a message. */
+  readonly unknownReceipts?: readonly EventPosition[];
+  /** The processes with an event that may be a checkpoint, but was not taken for one. */
+  readonly withUnsavedCheckpoints?: ReadonlySet<number>;
 }
 
 /**

@@ -1,4 +1,5 @@
-import type { Event, Run } from '../../model/events/run.js';
+import type { Event, EventPosition, Run } from '../../model/events/run.js';
+import { groupBy } from '../../support/collections/groups.js';
 
 /**
  * A state that a process can recover to: its initial state, a checkpoint, a state reached by
@@ -34,12 +35,21 @@ export interface Checkpoint {
   readonly checkpoint: number;
 }
 
+/** An event of a log that receives a message which the clocks do not identify. */
+export interface UnknownReceipt extends EventPosition {
+  readonly isLogged: boolean;
+}
+
 /**
  * Computes the pattern of a run that `runFault` accepts. With `logged` messages, processes are
  * assumed to be piecewise deterministic: from a checkpoint, a process replays its events up to the
  * first unlogged message (Elnozahy et al., 1.2).
  */
-export function patternOf(run: Run, logged: ReadonlySet<number> = new Set()): CheckpointPattern {
+export function patternOf(
+  run: Run,
+  logged: ReadonlySet<number> = new Set(),
+  unknown: readonly UnknownReceipt[] = [],
+): CheckpointPattern {
   const sentAt = new Int32Array(run.messages.length).fill(-1);
   const receivedAt = new Int32Array(run.messages.length).fill(-1);
   for (const log of run.events) {
@@ -50,23 +60,39 @@ export function patternOf(run: Run, logged: ReadonlySet<number> = new Set()): Ch
     }
   }
   const crashed = run.events.flatMap((log, p) => (log.at(-1)?.kind === 'crash' ? [p] : []));
-  const states = run.events.map((log) => statesOf(log, run, logged));
+  const isLogging = logged.size > 0 || unknown.some(({ isLogged }) => isLogged);
+  const byProcess = groupBy(unknown, ({ process }) => process);
+  const states = run.events.map((log, p) => {
+    const receipts = (byProcess.get(p) ?? []).map((it) => [it.index, it.isLogged] as const);
+    return statesOf(log, run, { isLogging, logged, unknown: new Map(receipts) });
+  });
   return { run, states, crashed, sentAt, receivedAt };
+}
+
+/** What one process can replay. */
+interface MessageLog {
+  readonly isLogging: boolean;
+  readonly logged: ReadonlySet<number>;
+  /** Whether each of its unknown receipts is logged, by the index of its event. */
+  readonly unknown: ReadonlyMap<number, boolean>;
 }
 
 function statesOf(
   log: readonly Event[],
   run: Run,
-  logged: ReadonlySet<number>,
+  { isLogging, logged, unknown }: MessageLog,
 ): readonly RestorableState[] {
   const states: RestorableState[] = [
     { kind: 'initial', kept: log[0]?.kind === 'init' ? 1 : 0, checkpoint: 0 },
   ];
   const end = log.at(-1)?.kind === 'crash' ? log.length - 1 : log.length;
-  const isLogging = logged.size > 0;
   let [checkpoint, isReplaying] = [0, isLogging];
   for (let i = states[0]!.kept; i < end; i++) {
     const event = log[i] as Event;
+    if (isReplaying && unknown.has(i)) {
+      replay(states, i, checkpoint);
+      isReplaying = unknown.get(i) === true;
+    }
     if (event.kind === 'checkpoint') {
       states.push({ kind: 'checkpoint', kept: i + 1, checkpoint: ++checkpoint });
       isReplaying = isLogging;

@@ -1,7 +1,7 @@
 import type { Event, Run } from '../../model/events/run.js';
 import { type Cut, crossing, presentCut } from './cut.js';
 import { uselessCheckpoints } from './garbage.js';
-import { type CheckpointPattern, patternOf } from './pattern.js';
+import { type CheckpointPattern, patternOf, type UnknownReceipt } from './pattern.js';
 
 /*
  * `pattern.states[p]` lists p's restorable states in order, ending with its present one. A state's
@@ -50,9 +50,14 @@ export interface Recovery extends Propagation {
 /**
  * Computes the recovery from a run's crashes, given the `logged` messages. `runFault` must accept
  * the run.
+ * @param unknown the receipts whose messages are not in the run, at which a replay may also stop
  */
-export function recover(run: Run, logged: ReadonlySet<number> = new Set()): Recovery {
-  const pattern = patternOf(run, logged);
+export function recover(
+  run: Run,
+  logged: ReadonlySet<number> = new Set(),
+  unknown: readonly UnknownReceipt[] = [],
+): Recovery {
+  const pattern = patternOf(run, logged, unknown);
   const propagation = propagate(pattern);
   const losses = propagation.line.map((state, p) => lossOf(pattern, p, state));
   return {

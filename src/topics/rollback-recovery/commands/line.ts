@@ -14,6 +14,7 @@ import { FIGURE_FORMATS, PICTURE_FORMATS } from '../../../draw/output/formats.js
 import { render } from '../../../draw/output/render.js';
 import type { NamedRun } from '../../../model/events/named-run.js';
 import type { Answer, Screen } from '../../../report/answer.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { formatRun } from '../format/write.js';
 import { garbage, uselessCheckpoints } from '../garbage.js';
@@ -32,7 +33,7 @@ import {
 } from '../report/picture.js';
 import { shownNames } from '../report/row-names.js';
 import { withLogOptions } from './log-options.js';
-import { loggedMessages } from './logged-messages.js';
+import { type LoggedMessages, loggedMessages } from './logged-messages.js';
 import { crashedRun } from './names.js';
 import { RUN_FILE, readRunFiles } from './run-file.js';
 import { withOrder } from './send-order.js';
@@ -66,6 +67,10 @@ const RESULT = reportFields(
 const REPLAY_NOTE =
   'with --logged, every process is assumed to be deterministic, so it can replay its ' +
   'events up to the first receipt that is not logged';
+
+const UNKNOWN_RECEIPT_NOTE =
+  'this is the safe recovery line, because the replay stops at a receipt whose message the ' +
+  'clocks do not identify; if that message is logged, add its line to --logged';
 
 export const declareLine: Declare = (recoverCommand, context, toAction) => {
   const line = recoverCommand
@@ -116,10 +121,13 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
         const findingsIn = (named: NamedRun): Findings =>
           findingsOf(
             crash === undefined ? named : crashedRun(named, crash, namingOf(options)?.processes),
-            logged?.messages ?? new Set(),
+            logged,
           );
         const findings = findingsIn(read);
         if (options.question) return questionAnswer(findings, options);
+        if (dependsOnUnknown(findings, logged)) {
+          await context.note(`note: ${UNKNOWN_RECEIPT_NOTE}\n`);
+        }
         const run = read.otherOrder?.();
         const other = run && findingsIn({ ...read, run }).recovery;
         const { line, extent } = findings.recovery;
@@ -175,11 +183,28 @@ function exitsWithVerdict(options: LineOptions): boolean {
   return options.reporter !== 'human' || format === 'text' || format === 'json';
 }
 
-function findingsOf(subject: NamedRun, logged: ReadonlySet<number>): Findings {
-  const recovery = recover(subject.run, logged);
+function findingsOf(subject: NamedRun, logged: LoggedMessages | undefined): Findings {
+  const recovery = recover(subject.run, logged?.messages, logged?.unknown);
   // Whether a checkpoint is useless depends only on the checkpoints, not on message logging.
-  const useless = uselessCheckpoints(logged.size === 0 ? recovery.pattern : patternOf(subject.run));
-  return { subject, recovery, useless, garbage: garbage(recovery.pattern, logged) };
+  const useless = uselessCheckpoints(logged ? patternOf(subject.run) : recovery.pattern);
+
+  const { checkpoints, messages } = garbage(recovery.pattern, logged?.messages);
+  const isCertain = (process: number): boolean => !subject.withUnsavedCheckpoints?.has(process);
+  const certainGarbage = {
+    checkpoints: checkpoints.filter(({ process }) => isCertain(process)),
+    messages: messages.filter((message) => isCertain(itemAt(subject.run.messages, message).to)),
+  };
+  return { subject, recovery, useless, garbage: certainGarbage };
+}
+
+/** Whether some process would keep more events if all unknown receipts were logged too. */
+function dependsOnUnknown({ subject, recovery }: Findings, logged?: LoggedMessages): boolean {
+  if (logged === undefined || logged.unknown.every(({ isLogged }) => isLogged)) {
+    return false;
+  }
+  const allLogged = logged.unknown.map((receipt) => ({ ...receipt, isLogged: true }));
+  const { losses } = recover(subject.run, logged.messages, allLogged);
+  return losses.some(({ events }, p) => events !== recovery.losses[p]?.events);
 }
 
 /** The report, followed by a diagram if the run is small or `--steps` is set. */

@@ -152,6 +152,7 @@ export function recoveryData({ subject, recovery, useless, garbage }: Findings):
       replayed: messages(inTransit.replayed),
       underway: messages(inTransit.underway),
     },
+    ...(subject.hasUnknownMessages && { hasUnknownMessages: true }),
     useless: checkpoints(useless),
     garbage: {
       checkpoints: checkpoints(garbage.checkpoints),

@@ -17,6 +17,7 @@ export interface SpanRecord extends PlaceInList {
   /** The time of the earliest event, which stands in for a missing start. */
   firstEvent: bigint | undefined;
   status: SpanFacts['status'];
+  isError: boolean;
   operation: SpanFacts['operation'];
   mayShareId: boolean | undefined;
   /** The span's name, if the whole span is a checkpoint. */
@@ -103,6 +104,7 @@ function addTo(span: SpanRecord, record: SpanRecord): void {
   span.duration = [span.duration, record.duration].sort(byTime).findLast(isTime);
   span.firstEvent = [span.firstEvent, record.firstEvent].sort(byTime).find(isTime);
   span.status = record.status === 'response' ? record.status : (span.status ?? record.status);
+  span.isError ||= record.isError;
   span.operation ??= record.operation;
   span.mayShareId ||= record.mayShareId;
   span.checkpoint ??= record.checkpoint;

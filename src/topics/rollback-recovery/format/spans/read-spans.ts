@@ -18,13 +18,20 @@ import { quote } from '../../../../support/text/json.js';
 import { recoveryCode } from '../../codes.js';
 import type { RunFault } from '../../run-fault.js';
 import { MAX_EVENTS, MAX_PROCESSES, tooManyProcesses } from '../limits.js';
-import { CHECKPOINT, checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
+import {
+  CHECKPOINT,
+  checkpointNote,
+  failedSpanNotes,
+  listFirst,
+  MAX_SHOWN,
+  unsavedNotes,
+} from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { printedAsJson } from './console.js';
 import { ESCAPE, type ExportPart, ExportSplitter } from './documents.js';
 import { exportsIn, SUPPORTED, textExport, unknownExport } from './exporters.js';
 import { type RunOfSpans, runOfSpans } from './run-of-spans.js';
-import { type StoredSpan, StoredSpans } from './stored-spans.js';
+import { type SpanSet, type StoredSpan, StoredSpans } from './stored-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
 /** Like the limits of `../limits.ts`, these keep an export within Node's default heap. */
@@ -89,7 +96,7 @@ export class SpansReader implements Reader<RunResult> {
       if (last === undefined) return this.#noSpans();
 
       const found = this.#excess(last.line) ?? runOfSpans(set, this.maximum.events);
-      return 'kind' in found ? found : this.#resultOf(found);
+      return 'kind' in found ? found : this.#resultOf(found, set);
     });
   }
 
@@ -197,13 +204,20 @@ export class SpansReader implements Reader<RunResult> {
     );
   }
 
-  #resultOf(found: RunOfSpans): RunResult {
+  #resultOf(found: RunOfSpans, { unsavedEvents, failedSpans }: SpanSet): RunResult {
     const { run, names, events } = found;
-    const notes = [...notesOn(found), ...this.#skippedNotes()];
+    const notes = [
+      ...notesOn(found),
+      ...unsavedNotes(unsavedEvents.map(({ name }) => name)),
+      ...failedSpanNotes(failedSpans.map(({ name }) => name)),
+      ...this.#skippedNotes(),
+    ];
+    const unsaved = [...unsavedEvents, ...failedSpans];
+    const withUnsavedCheckpoints = new Set(unsaved.map(({ process }) => process));
     const placeOf = (fault: RunFault): Position =>
       this.#positionOf(blamedEvent(fault, events)!.span);
     const error = rejectRun(run, placeOf, names.map(visible), 'this message');
-    return error ?? { kind: 'run', run, names, notes };
+    return error ?? { kind: 'run', run, names, notes, withUnsavedCheckpoints };
   }
 
   /** A span's position. For most documents, only the line number is still known. */

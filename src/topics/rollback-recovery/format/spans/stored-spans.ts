@@ -1,6 +1,6 @@
 import { Interner } from '../../../../support/collections/interner.js';
 import { searchEach } from '../../../../support/input/time-limit.js';
-import { CHECKPOINT } from '../notes.js';
+import { CHECKPOINT, saysUnsaved } from '../notes.js';
 import { mergeRecords, type SpanRecord } from './merge-records.js';
 import { processKey, processNames, sameProcesses } from './processes.js';
 import type { PlaceInList, SpanEvent, TracedProcess, TracedSpan } from './traced-span.js';
@@ -16,6 +16,15 @@ export interface SpanSet {
   readonly names: readonly string[];
   /** The number of spans that were left out because they have no timestamp. */
   readonly untimed: number;
+  /** The events whose names say that their checkpoint was not saved. */
+  readonly unsavedEvents: readonly UnsavedCheckpoint[];
+  /** The spans with an error status that would otherwise be checkpoints. */
+  readonly failedSpans: readonly UnsavedCheckpoint[];
+}
+
+export interface UnsavedCheckpoint {
+  readonly process: number;
+  readonly name: string;
 }
 
 /** Collects the records of an export. Call `add` for each of them, and then `close`. */
@@ -27,6 +36,8 @@ export class StoredSpans {
   #lastListPointer = '';
   /** Records whose names have not yet been tested against the checkpoint pattern. */
   readonly #unfiltered: SpanRecord[] = [];
+  readonly #unsavedEvents: UnsavedCheckpoint[] = [];
+  readonly #failedSpans: UnsavedCheckpoint[] = [];
 
   constructor(readonly checkpoint: RegExp) {}
 
@@ -44,7 +55,7 @@ export class StoredSpans {
   }
 
   add(span: TracedSpan, place: PlaceInList, line: number): void {
-    const { kind, start, duration, status, operation, mayShareId, events } = span;
+    const { kind, start, duration, status, isError, operation, mayShareId, events } = span;
     // Most single-line documents have the same structure, so they can share the pointer.
     if (place.list !== this.#lastListPointer) this.#lastListPointer = place.list;
     const record: SpanRecord = {
@@ -56,6 +67,7 @@ export class StoredSpans {
       duration,
       firstEvent: start === undefined ? earliestOf(events) : undefined,
       status,
+      isError,
       operation,
       mayShareId,
       // Every name counts as a checkpoint until `#filterNames` has tested it.
@@ -84,6 +96,22 @@ export class StoredSpans {
     else searchEach(spans, 0, filter, ({ line }) => line);
   }
 
+  /** Takes out the checkpoints that were not saved. The user's own pattern decides on names. */
+  #removeUnsaved(span: SpanRecord): void {
+    const { process, checkpoint, checkpoints } = span;
+    if (checkpoint !== undefined && span.isError) {
+      this.#failedSpans.push({ process, name: checkpoint });
+      span.checkpoint = undefined;
+    }
+
+    if (this.checkpoint === CHECKPOINT && checkpoints.length > 0) {
+      for (const { name } of checkpoints.filter((event) => saysUnsaved(event.name))) {
+        this.#unsavedEvents.push({ process, name });
+      }
+      span.checkpoints = checkpoints.filter(({ name }) => !saysUnsaved(name));
+    }
+  }
+
   close(): SpanSet {
     this.#filterNames();
     this.#resolveIds();
@@ -98,11 +126,14 @@ export class StoredSpans {
       span.start ??= span.firstEvent;
       if (!hasStart(span)) continue;
       span.process = processes.numberOf(span.process);
+      this.#removeUnsaved(span);
       spans.push(span);
     }
 
     const names = processNames(itemsOf(processes).map((index) => this.#processes.item(index)));
-    return { spans, names, untimed: merged.length - spans.length };
+    const untimed = merged.length - spans.length;
+    const unsaved = { unsavedEvents: this.#unsavedEvents, failedSpans: this.#failedSpans };
+    return { spans, names, untimed, ...unsaved };
   }
 
   /** Discards the texts of the ids, because they take as much memory as the run. */

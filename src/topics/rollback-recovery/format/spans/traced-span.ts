@@ -40,6 +40,8 @@ export interface TracedProcess {
 export interface SpanFacts {
   /** A client's call ended with a status from the server, or else with an error, or neither. */
   readonly status: 'response' | 'error' | undefined;
+  /** Whether the span's own status is an error, wherever that came from. */
+  readonly isError: boolean;
   readonly operation: MessagingOperation | undefined;
 }
 
@@ -83,6 +85,7 @@ export function factsOf(attributes: Attributes, isError: boolean): SpanFacts {
   const failure = isError ? 'error' : undefined;
   return {
     status: hasServerStatus(attributes) ? 'response' : failure,
+    isError,
     operation: OPERATIONS.get(type),
   };
 }
