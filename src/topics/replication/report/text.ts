@@ -8,6 +8,7 @@ import type { PaxosMessage, Slots, Vote } from '../protocol/message.js';
 import { messageLabel } from '../protocol/message-label.js';
 import type { PaxosEvent, ProposalReason } from '../protocol/reaction.js';
 import { BREAKABLE_RULES } from '../protocol/rule.js';
+import { atSlot } from '../protocol/server.js';
 import { type Action, serverOf, type Transition } from '../protocol/step.js';
 import type { SafetyViolation } from '../protocol/violation.js';
 import type { StoryEvent } from '../story/story.js';
@@ -67,14 +68,29 @@ function messageName(message: PaxosMessage): string {
 }
 
 /** Describes an action and its effects in one line. */
-export function transitionText(action: Action, { events, sent }: Transition, names: Names): string {
+export function transitionText(action: Action, transition: Transition, names: Names): string {
+  const { events, sent } = transition;
   const effects = events.filter((it) => !isImplied(it, events)).map(effectText);
   const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesText(it.votes)] : []));
   const cause = `${processName(names, serverOf(action))} ${actionText(action, names)}`;
   const effect = [...effects, ...reports];
   if (action.kind === 'crash' || action.kind === 'recover') return cause;
-  if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': no effect' : ''}`;
-  return `${cause}: ${effect.join('; ')}`;
+  if (effect.length > 0) return `${cause}: ${effect.join('; ')}`;
+  if (action.kind !== 'deliver') return cause;
+  return `${cause}: ${responsesText(action.message, transition) ?? 'no effect'}`;
+}
+
+/** Says how many responses a leader has, if this one counts towards a quorum that it waits for. */
+function responsesText(message: PaxosMessage, { servers }: Transition): string | undefined {
+  const leading = servers[message.to]?.leading;
+  if (message.kind === 'promise' && leading?.phase === 1 && leading.by.includes(message.from)) {
+    return `has ${leading.by.length} promises so far, including its own`;
+  }
+  if (message.kind === 'accepted' && leading?.phase === 2 && leading.ballot === message.ballot) {
+    const proposal = atSlot(leading.proposals, message.slot);
+    return proposal && `has ${proposal.by.length} acceptances so far, including its own`;
+  }
+  return undefined;
 }
 
 /** A leader always promises its own ballot and accepts its own proposals, so these are omitted. */

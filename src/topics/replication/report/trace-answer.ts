@@ -104,6 +104,8 @@ const WORDS = {
     slot: 'slot',
     chosen: ['slot has a chosen value', 'slots have a chosen value'],
     safety: 'No slot has conflicting values',
+    ifCompared: '',
+    ifPartial: ', as far as they were read,',
   },
   raft: {
     protocol: 'Raft',
@@ -111,23 +113,26 @@ const WORDS = {
     slot: 'index',
     chosen: ['entry is committed', 'entries are committed'],
     safety: 'No index has conflicting committed entries',
+    ifCompared: ' or executed commands',
+    ifPartial: '',
   },
 } as const;
 
 function conclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
-  const { summary, lacksCommands } = verdict;
+  const { summary } = verdict;
+  const isCompared = !verdict.lacksCommands && !verdict.hasPartialCommands;
   const silent = verdict.silentServers?.length ?? 0;
   const { servers, events, ballots, protocol: key = 'paxos' } = summary;
-  const { protocol, ballot, slot, chosen, safety } = WORDS[key];
+  const { protocol, ballot, slot, chosen, safety, ifCompared, ifPartial } = WORDS[key];
   const heard = (silent > 0 ? `${servers - silent} of ` : '') + groupedCount(servers, 'server');
   if (summary.undecided)
     return [
       `an excerpt of ${groupedCount(events, 'event')} from ${heard} ` +
         'shows no violation of the Raft rules.',
       'Its lines have no double vote, second leader, falling term, ' +
-        (lacksCommands
-          ? 'or repeated execution.'
-          : 'entry with two values, or repeated or conflicting execution.'),
+        (isCompared
+          ? 'entry with two values, or repeated or conflicting execution.'
+          : 'or repeated execution.'),
       'Not decided without the earlier events: whether elections and commits have a majority, ' +
         'leaders are up to date, logs match, all servers commit the same entries, entries are ' +
         'kept and executed without gaps, and snapshots, restarts and changes of voters are safe.',
@@ -137,8 +142,7 @@ function conclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly stri
       `${groupedCount(ballots, ballot)} ${plural(events, 'follows', 'follow')} ` +
       `the ${protocol} rules.`,
     `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${executedSlotsText(summary, slot)}.`,
-    `${safety}${key === 'raft' && !lacksCommands ? ' or executed commands' : ''} in this log. ` +
-      'Other runs may still fail.',
+    `${safety}${isCompared ? ifCompared : ifPartial} in this log. Other runs may still fail.`,
   ];
 }
 

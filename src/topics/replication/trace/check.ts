@@ -21,6 +21,8 @@ export type TraceVerdict =
       readonly silentLogs?: readonly string[];
       /** Set if no event has a command, so that none were compared. */
       readonly lacksCommands?: true;
+      /** Set if some command was cut short, or is missing where a server executes it. */
+      readonly hasPartialCommands?: true;
       /** Sentences that describe skipped lines and what could not be checked. */
       readonly remarks?: readonly string[];
     }
@@ -76,6 +78,9 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   const silentServers = reader.sources.silentServers(summary);
   const { silentLogs } = reader.sources;
   const lacksCommands = summary.protocol === 'raft' && !reader.hasCommands;
+  const { commands } = passedOver;
+  const hasPartialCommands = !lacksCommands && (commands.hasCuts || commands.hasBareExecutions);
+  const aboutCommands = lacksCommands ? [NO_COMMANDS] : commands.executionRemarks;
   return {
     kind: 'accepted',
     summary,
@@ -83,7 +88,8 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
     ...(silentServers.length > 0 && { silentServers }),
     ...(silentLogs.length > 0 && { silentLogs }),
     ...(lacksCommands && { lacksCommands }),
-    ...withRemarks([...judge.unchecked, ...(lacksCommands && !reader.isEtcd ? [NO_COMMANDS] : [])]),
+    ...(hasPartialCommands && { hasPartialCommands }),
+    ...withRemarks([...judge.unchecked, ...(reader.isEtcd ? [] : aboutCommands)]),
   };
 }
 

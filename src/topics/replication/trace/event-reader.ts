@@ -65,8 +65,7 @@ export function eventReader(
     // In etcd's text log, a vote's line also gives the voter's last entry.
     const event = found && record.parser ? withVoterLog(found, record.text) : found;
     if (event === undefined) skipped.add(record.value, name, record.line);
-    // Remember to warn that an unquoted command, as in `cmd=set x=5`, may have been cut short.
-    if (mapper.ambiguousKey) skipped.cutCommand ??= { line: record.line, key: mapper.ambiguousKey };
+    else if (mapper.cut) skipped.commands.addCut(event, record, mapper.cut);
     const other = otherProtocolError(header, record, name ?? '', event !== undefined);
     if (other || event === undefined) return other;
     return isEventOf(shapes, event) ? { event, record } : mappedEventError(event, record, validate);

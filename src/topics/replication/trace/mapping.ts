@@ -5,6 +5,7 @@ import { type EventShapes, isEventOf, isRequest } from './fields.js';
 import {
   ballotIn,
   type CommandBounds,
+  type CommandCut,
   commandFieldIn,
   commandIn,
   fieldIn,
@@ -22,8 +23,8 @@ type Getter = (line: unknown) => unknown;
  * an item in a promise's `accepted` list, which is the only field with nested fields.
  */
 export class Mapper {
-  /** The first unmapped key that terminated an unquoted command, as `x` does in `cmd=set x=5`. */
-  ambiguousKey: string | undefined;
+  /** Set if the last line's unquoted command may go on, as in `cmd=set x=5`. */
+  cut: CommandCut | undefined;
   readonly #name: Getter;
   readonly #readers = new Map<string, (line: unknown) => Entries>();
   readonly #report: (report: unknown) => Entries;
@@ -57,6 +58,7 @@ export class Mapper {
     complete = (event: Entries): Entries => event,
   ): Entries | undefined {
     const { events } = this.mapping;
+    this.cut = undefined;
     const readAs = (kind: string): Entries | undefined => {
       const reader = this.#readers.get(kind);
       return reader && complete(reader(line));
@@ -90,8 +92,8 @@ export class Mapper {
     // In `key=value` text, the mapped keys help to find where an unquoted command ends.
     const bounds: CommandBounds = {
       keys: new Set(sources.flatMap((source) => source.match(/\w+/g) ?? [])),
-      onDoubt: (key) => {
-        this.ambiguousKey ??= key;
+      onDoubt: (cut) => {
+        this.cut ??= cut;
       },
     };
     const command: typeof fieldIn = (found, key) => commandFieldIn(found, key, bounds);

@@ -225,6 +225,7 @@ export class TraceReader implements Reader<ReadTrace> {
       );
     this.#hasEvents = true;
     this.hasCommands ||= 'value' in logged.event;
+    this.skipped.commands.observe(logged.event, record);
     this.#mappedValues?.observe(logged.event, record.line);
     this.sources.add(logged.event, record.line);
     this.#commits?.observe(logged.event as RaftEvent, record.line);

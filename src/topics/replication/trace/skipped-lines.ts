@@ -4,6 +4,7 @@ import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
 import { replicationCode } from '../codes.js';
 import type { TraceMapping } from './event.js';
+import { PartialCommands } from './partial-commands.js';
 
 /** Maximum number of skipped event names to remember. */
 const MAX_NAMES = 3;
@@ -19,8 +20,8 @@ export class SkippedLines {
   readonly text = { count: 0, first: 0 };
   /** For each file whose last object is truncated, the line on which that object starts. */
   readonly cutOff: number[] = [];
-  /** The first unquoted command that ends at a key which could also be part of it. */
-  cutCommand: { readonly line: number; readonly key: string } | undefined;
+  /** The parts of commands that were not read. */
+  readonly commands = new PartialCommands();
   /** The first few distinct event names on skipped lines. */
   readonly names = new Set<string>();
   #first: { readonly line: number; readonly fields: readonly string[] } | undefined;
@@ -40,16 +41,10 @@ export class SkippedLines {
   get remarks(): readonly string[] {
     const { count, first } = this.text;
     const more = count > 1 ? ` and ${groupedCount(count - 1, 'more line')}` : '';
-    const { cutCommand } = this;
     return [
       ...(count > 0 ? [`Skipped as plain text: line ${first}${more}.`] : []),
       ...this.cutOff.map((line) => `Skipped line ${line}, which is cut off.`),
-      ...(cutCommand
-        ? [
-            `The command on line ${cutCommand.line} was read only up to ` +
-              `${quote(cutCommand.key)}. If that is part of the command, quote the command.`,
-          ]
-        : []),
+      ...this.commands.cutRemarks,
     ];
   }
 

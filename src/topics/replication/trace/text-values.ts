@@ -22,7 +22,15 @@ export interface CommandBounds {
   /** The keys that the mapping reads for this event. */
   readonly keys: ReadonlySet<string>;
   /** Called when any other key or word ends a command, because it could be part of the command. */
-  readonly onDoubt: (key: string) => void;
+  readonly onDoubt: (cut: CommandCut) => void;
+}
+
+/** The end of a command that may go on. */
+export interface CommandCut {
+  /** The key or word before which it ends. */
+  readonly key: string;
+  /** The command if it went on up to the next key that the mapping reads. */
+  readonly longest: string;
 }
 
 /**
@@ -39,20 +47,27 @@ export function commandFieldIn(found: unknown, key: string, bounds: CommandBound
   const isEnclosed = before.split(/[([{]/).length > before.split(/[)\]}]/).length;
   const earlierKeys = new Set(before.match(/\b\w+(?=[=:])/g));
   const nextKey = /[\s,](\w[\w.-]*)([=:])/y;
-  const end = endOfValue(found, start, (at) => {
-    if (')]}'.includes(found[at]!)) return isEnclosed || at === found.length - 1;
-    nextKey.lastIndex = at;
-    const [, name, operator] = nextKey.exec(found) ?? [];
-    if (name === undefined || earlierKeys.has(name)) return false;
-    if (bounds.keys.has(name)) return true;
-    if (operator !== separator) return false;
-    if (!isComplete(valueIn(found, start, at))) bounds.onDoubt(name);
+  /** @param endsAt whether the command ends at a key that the mapping does not read */
+  const commandUpTo = (endsAt: (name: string, at: number) => boolean): string => {
+    const end = endOfValue(found, start, (at) => {
+      if (')]}'.includes(found[at]!)) return isEnclosed || at === found.length - 1;
+      nextKey.lastIndex = at;
+      const [, name, operator] = nextKey.exec(found) ?? [];
+      if (name === undefined || earlierKeys.has(name)) return false;
+      return bounds.keys.has(name) || (operator === separator && endsAt(name, at));
+    });
+    return valueIn(found, start, end);
+  };
+  const doubtAt = (key: string): void => bounds.onDoubt({ key, longest: commandUpTo(() => false) });
+
+  const whole = commandUpTo((name, at) => {
+    if (!isComplete(valueIn(found, start, at))) doubtAt(name);
     return true;
   });
-  const [first, whole] = [valueIn(found, start, pair.end), valueIn(found, start, end)];
+  const first = valueIn(found, start, pair.end);
   if (first === whole || !isComplete(first)) return whole;
   // In `cmd=7 from S0`, the words after the command differ between servers.
-  bounds.onDoubt(/\S+/.exec(found.slice(pair.end))![0]);
+  doubtAt(/\S+/.exec(found.slice(pair.end))![0]);
   return first;
 }
 
