@@ -9,6 +9,8 @@ export interface RunSetting extends Setting, Demands {
    * algorithm. This skips the check for such data, and the verdict says so. Default: false.
    */
   readonly assumeStateless?: boolean | undefined;
+  /** The `PYTHONHASHSEED` of a Python program, which orders its sets of strings. Default: 0. */
+  readonly hashSeed?: number | undefined;
 }
 
 /**
@@ -20,10 +22,14 @@ export type ForEachOption<T> = Readonly<Record<keyof RunSetting, T>>;
 /** A setting that mentions every option, as one plain value. */
 export type FullSetting = RunSetting & ForEachOption<unknown>;
 
-/** The setting of a result: what was asked for, with the size, rounds and coin that were used. */
+/** The setting of a result: what was asked for, with the size, coin and seed that were used. */
 export function settingOf(
   asked: Partial<RunSetting>,
-  { model, coin }: { readonly model: AlgorithmModel; readonly coin?: number | undefined },
+  {
+    model,
+    coin,
+    hashSeed = asked.hashSeed,
+  }: Pick<RunSetting, 'coin' | 'hashSeed'> & { readonly model: AlgorithmModel },
 ): FullSetting {
   const { n, f, rounds, values = 2, valueNames, forge, signatures } = model;
   const { properties, agreement = 1, validity, uniform, deadline, assumeStateless } = asked;
@@ -43,5 +49,9 @@ export function settingOf(
     properties,
     coin,
     assumeStateless,
+    hashSeed,
   };
 }
+
+/** Python takes no larger `PYTHONHASHSEED`. */
+export const MAX_HASH_SEED = 2 ** 32 - 1;

@@ -169,6 +169,7 @@ export interface SettingOptions
     Omit<AlgorithmModelOptions, 'processes'> {
   readonly coin?: number | undefined;
   readonly assumeStateless?: true | undefined;
+  readonly hashSeed?: number | undefined;
   readonly valueNames?: readonly string[] | undefined;
 }
 
@@ -188,6 +189,7 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     valueNames,
     coin,
     assumeStateless,
+    hashSeed,
     forge,
     signatures,
   } = options;
@@ -211,6 +213,7 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     properties,
     coin,
     assumeStateless,
+    hashSeed,
     forge,
     signatures,
   };

@@ -27,6 +27,7 @@ import { withOptionalPicture } from '../../../commands/options/picture.js';
 import { randomSeed, seedOption } from '../../../commands/options/random.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { diagnose } from '../algorithm/diagnose.js';
+import { MAX_HASH_SEED } from '../algorithm/setting.js';
 import type { Replayed, ReplaySetting } from '../analyses/replay.js';
 import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
@@ -136,6 +137,11 @@ export const declare: Declare = (command, context, toAction) => {
         .implies({ inspect: true }),
     )
     .addOption(coinOption('0.5'))
+    .addOption(
+      option('--hash-seed <number>', 'PYTHONHASHSEED for a Python algorithm (default: 0)', {
+        group: 'algorithm',
+      }).argParser(numberBetween(0, MAX_HASH_SEED)),
+    )
     .addOption(trialsOption('in this execution'))
     .addOption(withTraits(seedOption(), { requires: ['--trials'] }))
     .addOption(reporterOption());
@@ -197,6 +203,7 @@ interface RunOptions
   readonly processes?: number | undefined;
   readonly exec?: string | undefined;
   readonly assumeStateless?: true | undefined;
+  readonly hashSeed?: number | undefined;
   readonly why?: true | undefined;
   readonly inspect?: true | undefined;
   readonly inspectPort?: number | undefined;

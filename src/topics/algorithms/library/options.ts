@@ -17,6 +17,7 @@ import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
 import { describe } from '../algorithm/describe.js';
 import { type Demands, INTEGRITY } from '../algorithm/property.js';
+import { MAX_HASH_SEED } from '../algorithm/setting.js';
 import type { Setting } from '../algorithm/setting-model.js';
 import type { Request } from '../analyses/plan/request.js';
 import type { ReplaySetting } from '../analyses/replay.js';
@@ -71,6 +72,10 @@ const RULES: Readonly<Record<string, Rule>> = {
     NAMES(value, caller) && 'a list of names; put always and sometimes in "checks"',
   coin: rule('at least 0 and less than 1', (value) => Number(value) >= 0 && Number(value) < 1),
   assumeStateless: FLAG,
+  hashSeed: rule(
+    'an integer from 0 to 4294967295',
+    (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= MAX_HASH_SEED,
+  ),
   method: (value, caller) => {
     if (caller === 'expectCorrect') return oneOf(METHODS)(value, caller);
     const kinds = oneOf(METHODS)(Object(value).kind, caller);

@@ -183,7 +183,7 @@ export class AlgorithmPage {
 
   #show(shown: ShownRun): void {
     const { name, coin, violation, sentences } = shown;
-    const { reference, model, demands, python } = this.subject;
+    const { reference, model, demands, python, hashSeed } = this.subject;
     this.#shown = shown;
     set(this.element, 'aria-busy', undefined);
     const heading = this.subject.title || (coin === undefined ? name : `${name}, coin ${coin}`);
@@ -192,7 +192,7 @@ export class AlgorithmPage {
     fill(this.#verdict, each('p', sentences));
     this.#command.textContent = runCommand(
       reference,
-      { execution: this.place.execution, setting: settingOf(demands, { model, coin }) },
+      { execution: this.place.execution, setting: settingOf(demands, { model, coin, hashSeed }) },
       'posix',
       { python, first: this.#names.first },
     );

@@ -30,6 +30,8 @@ export interface AlgorithmSubject {
   /** The execution that the page opens with, in notation, and its coin. */
   readonly start: string;
   readonly coin: number | undefined;
+  /** The hash seed with which a Python program has violated a property, unless that is 0. */
+  readonly hashSeed?: number | undefined;
   /** The time limit for one execution, in seconds. */
   readonly timeout: number;
   /** The interpreter that `--python` names, for the command that reproduces an execution. */

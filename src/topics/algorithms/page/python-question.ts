@@ -24,7 +24,7 @@ async function answerTo(
   request: RunnerRequest,
   { directory, timeout }: PyodideSetup,
 ): Promise<RunnerReply> {
-  const { reference, model } = request.subject;
+  const { reference, model, hashSeed } = request.subject;
   let told = Number.NEGATIVE_INFINITY;
   const keepAlive = (): void => {
     if (performance.now() - told < ALIVE_EVERY_MS) return;
@@ -32,7 +32,7 @@ async function answerTo(
     postReply({ kind: 'alive' });
   };
   const isSearch = request.question !== 'run';
-  const options = { ...DEFAULT_OPTIONS, timeout, size: model, isSearch, keepAlive };
+  const options = { ...DEFAULT_OPTIONS, timeout, size: model, hashSeed, isSearch, keepAlive };
   const loaded = await loadWith(reference, directory, new Map(), options);
   return replyTo(request, () => {
     if (loaded.kind === 'faulty') throw new AlgorithmFaultError(loaded.fault);

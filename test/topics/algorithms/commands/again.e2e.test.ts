@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { ALGORITHM_FAILURES } from '../../../../src/model/failures/failure-kinds.js';
 import type { ForEachOption } from '../../../../src/topics/algorithms/algorithm/setting.js';
 import { sameview } from '../../../app/cli/sameview.js';
-import { sharedFolder } from '../../../folder.js';
+import { sharedFolder, writerIn } from '../../../folder.js';
+import { tool } from '../../../tool.js';
 import { searchInTestProcess } from '../isolation/in-test-process.js';
 import { algorithmFile } from './algorithm-files.js';
 
@@ -54,6 +55,20 @@ algorithmFile(
 
 algorithmFile(folder, 'named', "decide: (own) => (own ? 'yes' : 'no')");
 
+// With PYTHONHASHSEED=0, the order of the set does not depend on which name a process sees first.
+writerIn(folder)(
+  'ordered.py',
+  `NAMES = ["retreat", "attack"]
+class Process:
+    def __init__(self, p, n, f, value): self.seen = {NAMES[value]}
+    def send(self, round, to): return self.seen
+    def receive(self, round, inbox):
+        for names in inbox.values(): self.seen |= names
+    def decide(self): return NAMES.index(list(self.seen)[0])
+def rounds(n, f): return f + 1
+`,
+);
+
 /** For each option, a command whose result depends on it. The compiler asks for new options. */
 const NEEDS: ForEachOption<string> = {
   n: 'own-value -n 5 -f 1',
@@ -71,41 +86,46 @@ const NEEDS: ForEachOption<string> = {
   deadline: 'early-floodset -n 3 -f 1 --deadline 1,1',
   coin: 'coin.mjs -n 3 -f 1 --property agreement',
   assumeStateless: 'own.mjs -n 3 -f 1 --assume-stateless',
+  hashSeed: 'ordered.py -n 3 -f 1',
 };
 
-test.each([
+test.for([
   ...Object.entries(NEEDS),
   ...ALGORITHM_FAILURES.map((it) => [it, `own-value -n 3 -f 1 --failures ${it}`] as const),
   ...ALGORITHM_FAILURES.map(
     (it) => [it, `waits-for-all -n 4 -f 1 -r 1 --failures ${it} --property termination`] as const,
   ),
-])('the Reproduce line repeats a failure that depends on %s (refute %s)', async (_, line) => {
-  const [name = '', ...options] = line.split(' ');
-  const { stdout } = await sameview([
-    'refute',
-    name.endsWith('.mjs') ? join(folder, name) : name,
-    ...options,
-    '--json',
-  ]);
-  const first = JSON.parse(stdout);
-  const command = first.again ?? /^Reproduce: (.*)$/m.exec(first.diagnostics[0].hint)![1];
-  for (const flag of ['--assume-stateless', '--forge', '--signatures'])
-    expect(command.includes(flag)).toBe(options.includes(flag));
-  const again = JSON.parse((await sameview([...wordsOf(command).slice(1), '--json'])).stdout);
-  if (first.verdict === 'invalid') return expect(again.diagnostics).toEqual(first.diagnostics);
-  const { execution, decisions, violation } = first.shrunk;
-  expect(again).toMatchObject({
-    model: first.model,
-    execution,
-    decisions,
-    violations: expect.arrayContaining([violation]),
-  });
-  expect([again.coin, again.problem.agreement, again.problem.validity]).toEqual([
-    first.coin,
-    first.problem.agreement,
-    first.problem.validity,
-  ]);
-});
+])(
+  'the Reproduce line repeats a failure that depends on %s (refute %s)',
+  async ([, line], context) => {
+    const [name = '', ...options] = line.split(' ');
+    if (name.endsWith('.py')) tool('Python', context);
+    const { stdout } = await sameview([
+      'refute',
+      name.includes('.') ? join(folder, name) : name,
+      ...options,
+      '--json',
+    ]);
+    const first = JSON.parse(stdout);
+    const command = first.again ?? /^Reproduce: (.*)$/m.exec(first.diagnostics[0].hint)![1];
+    for (const flag of ['--assume-stateless', '--forge', '--signatures'])
+      expect(command.includes(flag)).toBe(options.includes(flag));
+    const again = JSON.parse((await sameview([...wordsOf(command).slice(1), '--json'])).stdout);
+    if (first.verdict === 'invalid') return expect(again.diagnostics).toEqual(first.diagnostics);
+    const { execution, decisions, violation } = first.shrunk;
+    expect(again).toMatchObject({
+      model: first.model,
+      execution,
+      decisions,
+      violations: expect.arrayContaining([violation]),
+    });
+    expect([again.coin, again.problem.agreement, again.problem.validity]).toEqual([
+      first.coin,
+      first.problem.agreement,
+      first.problem.validity,
+    ]);
+  },
+);
 
 /** The last line that says how a property breaks. */
 function brokenIn(text: string): string | undefined {

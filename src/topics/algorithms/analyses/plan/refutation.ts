@@ -84,6 +84,8 @@ export interface Refuted extends CheckedAlgorithm {
   readonly trace?: readonly TracedRound[];
   /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;
+  /** The hash seed with which a Python program fails, if that is not the request's. */
+  readonly hashSeed?: number;
   readonly trials?: ChainTrials;
   /** With `explain`: options without which the algorithm was probably misunderstood. */
   readonly suggestions?: readonly OptionSuggestion[];

@@ -65,7 +65,7 @@ export function verdictOf(
     attempts: attempts.flatMap(recordOf),
   };
   if (last.kind !== 'violated') return withoutCounterexample(checked, forProperties, last);
-  const { found, runs, counterexample, confirmed } = last;
+  const { found, runs, counterexample, confirmed, hashSeed } = last;
   const trials = resultOf('trials', forProperties)?.trials;
   return {
     kind: 'refuted',
@@ -74,6 +74,7 @@ export function verdictOf(
     runs,
     counterexample,
     ...confirmed!,
+    ...(hashSeed !== undefined && { hashSeed }),
     smallest: 'not-asked',
     ...(trials && { trials }),
   };

@@ -14,7 +14,7 @@ import { shrink } from '../../engine/counterexample/shrink.js';
 import { suggestionsFor } from '../../engine/counterexample/suggestions.js';
 import { forgottenEarly } from '../../engine/counterexample/uncounted-answer.js';
 import { confirmOutcomes } from '../../engine/plain-runs/confirm.js';
-import { assumptionsFromVariants } from '../../engine/plain-runs/variants.js';
+import { rerunInVariants } from '../../engine/plain-runs/variants.js';
 import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
 import { isRecordable, runRecordingSent } from '../../engine/runtime/simulator/watched.js';
 import type { ConfirmedCounterexample, CounterexampleStage, StageResult } from './stage.js';
@@ -50,7 +50,7 @@ export function* confirmCounterexample(
   // Even in plain runs, the processes may share an installed library.
   const assumptions = [
     ...(simulator.effects.unknown ?? []).filter(({ kind }) => kind === 'library'),
-    ...(isExample ? [] : yield* assumptionsFromVariants(simulator, () => [simplest])),
+    ...(isExample ? [] : (yield* rerunInVariants(simulator, () => [simplest])).assumptions),
   ];
   const confirmed = {
     shrunk,

@@ -1,6 +1,7 @@
 import type { Work } from '../../../../support/work.js';
 import type { AlgorithmFault } from '../../algorithm/fault.js';
-import { CONSENSUS, counterexample } from '../../algorithm/property.js';
+import type { Outcome } from '../../algorithm/outcome.js';
+import { CONSENSUS, type Counterexample, counterexample } from '../../algorithm/property.js';
 import type { RunSetting } from '../../algorithm/setting.js';
 import { sampledExecutions } from '../../engine/adversary/adversaries.js';
 import { requireSignatures } from '../../engine/adversary/byzantine/require-signatures.js';
@@ -21,7 +22,7 @@ import type { PassedSearch } from './merged.js';
 import { MergedSearches } from './merged.js';
 import { searchAtRandom, searchEach, searchSuggested } from './one-by-one.js';
 import { overviewOf } from './overview.js';
-import type { Stage, StageResult } from './stage.js';
+import type { CounterexampleStage, Stage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
 import { algorithmFacts, algorithmSummary, violatedInSearch } from './subject.js';
 import { countTrials } from './trials.js';
@@ -109,7 +110,7 @@ export class StageRunner {
           comparedWithPlainRuns(subject, this.passedSearch),
         );
       case 'counterexample':
-        return yield* confirmCounterexample(subject, stage);
+        return yield* confirmWhereFound(subject, stage);
       case 'fault':
         return this.#confirmFault(stage.fault, stage.shrinkLimit);
       case 'sometimes':
@@ -184,17 +185,44 @@ function* comparedWithPlainRuns(
   { simulator, problem }: StageSubject,
   searched: SearchedTables | undefined,
 ): Work<StageResult> {
-  const { outcomes, ...findings } = yield* crossCheck(simulator, searched);
-  // Only the standard properties, which are strings, are checked here. The others include
-  // invariants on states, which an outcome lacks, so each execution would have to be run again.
-  const properties = problem.properties.filter((it) => typeof it === 'string');
+  const standard = withStandardProperties(problem);
+  const violationIn = (outcome: Outcome): Counterexample | undefined =>
+    counterexample(outcome, standard);
+  const violated = (found: Counterexample, executions: number, because: string) =>
+    violatedInSearch(simulator, found, { kind: 'each', executions, because });
+
+  const { outcomes, violation, ...findings } = yield* crossCheck(simulator, searched, violationIn);
   for (const [i, outcome] of outcomes.entries()) {
-    const found = counterexample(outcome, { ...problem, properties });
-    const because = 'only a plain run showed the violation';
-    if (found)
-      return violatedInSearch(simulator, found, { kind: 'each', executions: i + 1, because });
+    const found = violationIn(outcome);
+    if (found) return violated(found, i + 1, 'only a plain run showed the violation');
+  }
+  if (violation) {
+    const because = 'only another hash seed showed the violation';
+    const { hashSeed } = violation;
+    return { ...violated(violation.counterexample, outcomes.length + 1, because), hashSeed };
   }
   return { kind: 'passed', ...findings };
+}
+
+/**
+ * Keeps the standard properties, which are strings. The others include invariants on states, which
+ * an outcome lacks, so each execution would have to be run again.
+ */
+function withStandardProperties(problem: StageSubject['problem']): StageSubject['problem'] {
+  return { ...problem, properties: problem.properties.filter((it) => typeof it === 'string') };
+}
+
+/** Confirms a counterexample in the variant of the program that has shown it, if one has. */
+function* confirmWhereFound(subject: StageSubject, stage: CounterexampleStage): Work<StageResult> {
+  const { hashSeed } = stage.violated;
+  const variants = hashSeed === undefined ? [] : subject.simulator.plain?.variants?.(hashSeed);
+  // The loop keeps the variant's interpreter alive.
+  for (const { algorithm } of variants ?? []) {
+    const simulator = subject.simulator.ofPlain(algorithm);
+    const problem = withStandardProperties(subject.problem);
+    return yield* confirmCounterexample({ simulator, problem }, stage);
+  }
+  return yield* confirmCounterexample(subject, stage);
 }
 
 /**

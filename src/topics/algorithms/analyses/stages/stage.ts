@@ -168,6 +168,8 @@ interface Violated {
   readonly counterexample: Counterexample;
   readonly found: WhereFound;
   readonly runs: number;
+  /** Set if only the variant of the program with this hash seed has shown the violation. */
+  readonly hashSeed?: number;
 }
 
 /** What a stage has learnt. Each field comes from the stages that its comment names. */

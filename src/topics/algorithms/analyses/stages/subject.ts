@@ -104,7 +104,7 @@ export function violatedInSearch(
   { runs, model }: Simulator,
   found: Counterexample,
   coverage: SearchExtent,
-): StageResult {
+): StageResult & { readonly kind: 'violated' } {
   const where = { method: 'exhaustive', coverage, executions: executionsIn(model) } as const;
   return { kind: 'violated', counterexample: found, found: where, runs, extent: coverage };
 }

@@ -44,6 +44,8 @@ export interface ValenceRequest extends Omit<Setting, 'agreement'> {
   readonly limit?: number | undefined;
   /** Skips the check for data outside the processes' states, as in `refute`. */
   readonly assumeStateless?: boolean | undefined;
+  /** The `PYTHONHASHSEED` of a Python program. Default: 0. */
+  readonly hashSeed?: number | undefined;
 }
 
 /** The valences of an algorithm in one model. */

@@ -9,6 +9,7 @@ import type { Assumption } from '../../algorithm/assumption.js';
 import { describe } from '../../algorithm/describe.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import type { Outcome } from '../../algorithm/outcome.js';
+import type { Counterexample } from '../../algorithm/property.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { languageOf } from '../runtime/language.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
@@ -23,7 +24,7 @@ import {
   transcriptByTables,
   transcriptOf,
 } from './transcript.js';
-import { assumptionsFromVariants } from './variants.js';
+import { rerunInVariants, type VariantFindings } from './variants.js';
 
 /** The plain runs that gave the same messages and decisions as a search. */
 export interface PlainRuns {
@@ -38,6 +39,7 @@ export interface PlainRuns {
 export interface CrossChecked {
   readonly plainRuns: PlainRuns | undefined;
   readonly assumptions: readonly Assumption[];
+  readonly violation: VariantFindings['violation'] | undefined;
   /** The outcomes of the plain runs. */
   readonly outcomes: readonly Outcome[];
 }
@@ -61,9 +63,14 @@ export interface SearchedTables {
 /**
  * Compares a search that has found no counterexample with plain runs: its steps if it has tables,
  * and whole executions in any case.
+ * @param violationIn checks the runs of the program's variants
  * @throws AlgorithmFaultError if a plain run differs
  */
-export function* crossCheck(simulator: Simulator, searched?: SearchedTables): Work<CrossChecked> {
+export function* crossCheck(
+  simulator: Simulator,
+  searched?: SearchedTables,
+  violationIn?: (outcome: Outcome) => Counterexample | undefined,
+): Work<CrossChecked> {
   const isPlain = !searched && simulator.plainRuns() === simulator;
   const own = searched?.tables.values.hasFunctionAsState ? [FUNCTION_AS_STATE] : [];
   const unverified = [...own, ...(simulator.effects.unknown ?? [])];
@@ -75,11 +82,12 @@ export function* crossCheck(simulator: Simulator, searched?: SearchedTables): Wo
   // If states are rebuilt from their histories, every step was taken by a real process already.
   const isCopied = searched && languageOf(simulator.algorithm).states !== 'histories';
   const steps = isCopied ? yield* checkSteps(simulator, searched.recorded) : undefined;
-  const varying = yield* assumptionsFromVariants(simulator, () => someOutcomes(simulator));
+  const varying = yield* rerunInVariants(simulator, () => someOutcomes(simulator), violationIn);
   const plainRuns = { executions: outcomes.length, isAll, ...(steps && { steps }) };
   return {
     plainRuns: isPlain ? undefined : plainRuns,
-    assumptions: [...own, ...varying],
+    assumptions: [...own, ...varying.assumptions],
+    violation: varying.violation,
     outcomes,
   };
 }

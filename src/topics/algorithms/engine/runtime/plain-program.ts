@@ -21,15 +21,19 @@ export interface PlainProgram {
   readonly isSameMessage?: (one: unknown, other: unknown) => boolean;
   /** A variable that gets a different value in each instance, such as a random key. */
   readonly varyingVariable?: () => string | undefined;
-  /** Equally valid ways to run the program. Each is usable until the next one is taken. */
-  readonly variants?: () => Iterable<ProgramVariant>;
+  /**
+   * Equally valid ways to run the program. Each is usable until the next one is taken.
+   * @param hashSeed selects the one with this seed
+   */
+  readonly variants?: (hashSeed?: number) => Iterable<ProgramVariant>;
 }
 
 /** Another way to run a program, such as with another hash seed. */
-interface ProgramVariant {
+export interface ProgramVariant {
   readonly algorithm: Algorithm;
   /** How it differs, as in "PYTHONHASHSEED=1". */
   readonly name: string;
+  readonly hashSeed: number;
   /** What a verdict has to assume if this variant decides differently. */
   readonly assumption: Assumption;
 }
@@ -50,8 +54,9 @@ export function wrappedProgram(
       const algorithm = program.algorithm();
       return algorithm && wrap(algorithm);
     }),
-    *variants() {
-      for (const it of program.variants?.() ?? []) yield { ...it, algorithm: wrap(it.algorithm) };
+    *variants(hashSeed) {
+      for (const it of program.variants?.(hashSeed) ?? [])
+        yield { ...it, algorithm: wrap(it.algorithm) };
     },
   };
 }

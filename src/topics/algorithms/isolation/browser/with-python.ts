@@ -47,7 +47,8 @@ export async function withPython<T>(
           return ready.splice(index, 1)[0]!.take({ ...options, onOutput });
         }
         const hosts = Math.min(options.size.n, MAX_INTERPRETERS);
-        missing ??= seed === 0 ? Array.from({ length: hosts }, () => 0) : OTHER_HASH_SEEDS;
+        const isOwnSeed = seed === (options.hashSeed ?? 0);
+        missing ??= isOwnSeed ? Array.from({ length: hosts }, () => seed) : OTHER_HASH_SEEDS;
         throw new AlgorithmFaultError({
           code: 'algorithm.unloadable',
           reason: 'no interpreter is ready',

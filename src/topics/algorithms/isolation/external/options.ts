@@ -10,6 +10,8 @@ export interface ExternalOptions {
   readonly size: { readonly n: number; readonly f: number };
   /** The Python interpreter. By default it is searched for. */
   readonly python?: string | undefined;
+  /** Python's `PYTHONHASHSEED`. The default is 0. */
+  readonly hashSeed?: number | undefined;
   /** Set if the algorithm is searched under supervision, which confirms every counterexample. */
   readonly isSearch?: boolean;
   readonly onFileAccess?: ((access: FileAccess) => void) | undefined;

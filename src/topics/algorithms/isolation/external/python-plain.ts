@@ -39,6 +39,7 @@ export function plainProgramOf(
   start: (hashSeed: number) => LoadedClass,
 ): PlainProgram {
   const { session, found } = loaded;
+  const { hashSeed: ownSeed = 0 } = session.options;
   const startInterpreter = (hashSeed: number): LoadedClass => {
     const other = start(hashSeed);
     // `false` turns off watching for changes to shared data, such as global variables.
@@ -48,7 +49,7 @@ export function plainProgramOf(
     return other;
   };
   const adapterInNewInterpreter = (): Algorithm => {
-    const other = startInterpreter(0);
+    const other = startInterpreter(ownSeed);
     other.session.isQuiet = false;
     return plainAdapterOf(other);
   };
@@ -80,14 +81,15 @@ export function plainProgramOf(
       session.requestCached(`order ${both}`, () => ['differ_only_in_order', ...both]),
     varyingVariable: () =>
       (isAvailable() && session.request<string | null>(['plain.varying'])) || undefined,
-    *variants() {
-      const assumption = { kind: 'hash-seed', subject: 'PYTHONHASHSEED' } as const;
+    *variants(only) {
+      const assumption = { kind: 'hash-seed', subject: `PYTHONHASHSEED=${ownSeed}` } as const;
       const isPossible = session.request(['may_depend_on_hash_seed', session.copiesStates]);
-      for (const seed of isPossible && isAvailable() ? OTHER_HASH_SEEDS : []) {
+      const seeds = isPossible && isAvailable() ? OTHER_HASH_SEEDS : [];
+      for (const seed of only === undefined ? seeds : [only]) {
         const other = startInterpreter(seed);
         try {
           const algorithm = registerAdapter(other, plainAdapterOf(other));
-          yield { algorithm, name: `PYTHONHASHSEED=${seed}`, assumption };
+          yield { algorithm, name: `PYTHONHASHSEED=${seed}`, hashSeed: seed, assumption };
         } finally {
           other.session.stop();
         }

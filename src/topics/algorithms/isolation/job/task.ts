@@ -2,7 +2,7 @@ import type { Execution } from '../../../../kernel/model/execution.js';
 import { MAX_ROUNDS, type Model } from '../../../../kernel/model/model.js';
 import type { StoppedFault, Unjudged } from '../../algorithm/fault.js';
 import type { Limits } from '../../algorithm/limits.js';
-import type { Demands } from '../../algorithm/property.js';
+import type { RunSetting } from '../../algorithm/setting.js';
 import { modelWith, type Setting } from '../../algorithm/setting-model.js';
 import type { MalformedResult } from '../../analyses/plan/follow-up.js';
 import type { Refutation } from '../../analyses/plan/refutation.js';
@@ -36,7 +36,7 @@ export interface Task {
    */
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
-    | { readonly kind: 'load'; readonly setting: Setting & Demands }
+    | { readonly kind: 'load'; readonly setting: RunSetting }
     | { readonly kind: 'malformed'; readonly setting: Request }
     | { readonly kind: 'valence'; readonly setting: ValenceRequest }
     | {

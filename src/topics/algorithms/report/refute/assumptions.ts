@@ -18,8 +18,8 @@ const STATEMENTS: Readonly<
     `no variable outside a process's state affects what the process does. ${why}.`,
   program: () => 'the program is deterministic, and forgets everything on "reset".',
   'printed-state': () => 'the program has no hidden data, so its printed state is complete.',
-  'hash-seed': (_, example) =>
-    'every process runs with PYTHONHASHSEED=0. The result depends on the hash seed, which ' +
+  'hash-seed': (seed, example) =>
+    `every process runs with ${seed}. The result depends on the hash seed, which ` +
     `determines the order of a set of strings. ${example}.`,
   exception: (_, example) =>
     'a real process discards a Byzantine message that makes the algorithm throw, because those ' +

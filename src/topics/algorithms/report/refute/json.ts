@@ -38,7 +38,7 @@ export function judgementData(
   reproduceMalformed?: string,
 ): object {
   const { kind: verdict, algorithm, model, problem } = judgement;
-  const setting = settingOf(asked, { model, coin: asked.coin });
+  const setting = settingOf(asked, { ...judgement, coin: asked.coin });
   const leadingFields = {
     ...REFUTATION,
     verdict,

@@ -131,7 +131,8 @@ export function refutedText(refuted: Refuted): string {
   const { algorithm, model, problem, shrunk } = refuted;
   const properties = [nameOfProperty(shrunk.counterexample.violation)];
   const property = propertyNames({ ...problem, properties });
-  return `${algorithm} violates ${property} ${inModelText(model)}${coinNote(refuted)}`;
+  const seed = refuted.hashSeed === undefined ? '' : ` (PYTHONHASHSEED=${refuted.hashSeed})`;
+  return `${algorithm} violates ${property} ${inModelText(model)}${coinNote(refuted)}${seed}`;
 }
 
 function renderSmallest(

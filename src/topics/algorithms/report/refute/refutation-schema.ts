@@ -39,6 +39,7 @@ const options: ForEachOption<object> = {
   properties: texts,
   coin,
   assumeStateless: { type: 'boolean' },
+  hashSeed: number,
 };
 
 const setting = object({}, options, {

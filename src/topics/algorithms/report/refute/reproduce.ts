@@ -102,6 +102,7 @@ function optionWords(
   const {
     values = agreement + 1,
     assumeStateless = false,
+    hashSeed = 0,
     forge = 'well-formed',
     signatures,
   } = setting;
@@ -123,6 +124,7 @@ function optionWords(
     deadline: false,
     coin: coin !== undefined && `--coin ${coin}`,
     assumeStateless: assumeStateless && '--assume-stateless',
+    hashSeed: hashSeed !== 0 && `--hash-seed ${hashSeed}`,
   };
 }
 

@@ -114,7 +114,12 @@ export class Simulator {
   /** A simulator whose runs are plain. That is this one if there is no other way to make them. */
   plainRuns(): Simulator {
     const algorithm = this.plain?.algorithm();
-    return algorithm ? new Simulator(algorithm, this.model, this.recorder, this.effects) : this;
+    return algorithm ? this.ofPlain(algorithm) : this;
+  }
+
+  /** A new simulator for a variant whose runs are all plain. */
+  ofPlain(algorithm: Algorithm): Simulator {
+    return new Simulator(algorithm, this.model, this.recorder, this.effects);
   }
 
   /** A new simulator whose calls, including those that return forged messages, are wrapped. */
