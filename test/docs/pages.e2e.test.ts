@@ -50,7 +50,9 @@ test('the index links to every page', () => {
 
 test('the changelog has at most 400 words for each version, apart from its upgrade steps', () => {
   const upgradeTable = /^\| What changed .*\n(?:\|.*\n)+/gm;
-  const versions = textOf('CHANGELOG.md').replace(upgradeTable, '').split(/^## /m);
+  const upgradeList = /^### Upgrade steps\n\n(?:[- ] .*\n)+/gm;
+  const news = textOf('CHANGELOG.md').replace(upgradeTable, '').replace(upgradeList, '');
+  const versions = news.split(/^## /m);
   const isTooLong = (text: string) => text.split(/\s+/).length > 400;
   expect(versions.filter(isTooLong)).toEqual([]);
 });
