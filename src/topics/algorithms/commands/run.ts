@@ -30,7 +30,7 @@ import { diagnose } from '../algorithm/diagnose.js';
 import { MAX_HASH_SEED } from '../algorithm/setting.js';
 import type { Replayed, ReplaySetting } from '../analyses/replay.js';
 import { replayIsolated } from '../isolation/isolate.js';
-import { isExternal } from '../isolation/load/modules.js';
+import { isExternal, isPython } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import {
@@ -230,6 +230,16 @@ function argumentsOf(
   );
 }
 
+async function noteUnusedHashSeed(
+  context: Context,
+  reference: string,
+  { hashSeed }: RunOptions,
+): Promise<void> {
+  if (hashSeed !== undefined && !isPython(reference)) {
+    await context.note('note: --hash-seed has no effect, because this is not a Python file\n');
+  }
+}
+
 async function replay(
   context: Context,
   reference: string,
@@ -253,6 +263,7 @@ async function replay(
     await assertNoNameClash(context, reference);
     await context.developerTools.inspect(reference, execution, setting, inspectPort);
   }
+  await noteUnusedHashSeed(context, reference, options);
   const result = await performIsolated(context, reference, options, (limits) =>
     replayIsolated(reference, context.files.directory, setting, limits),
   );

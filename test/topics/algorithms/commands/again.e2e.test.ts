@@ -145,3 +145,8 @@ test('a Reproduce command that is too long to print is given in the JSON report'
   const { again } = JSON.parse((await sameview(`${line} --json`)).stdout);
   expect((await sameview(wordsOf(again.replace(/^sameview /, '')))).exit).toBe(1);
 });
+
+test('a hash seed for an algorithm that is not in Python gets a note', async () => {
+  const { stderr } = await sameview('run floodset 001 -f 1 --hash-seed 2');
+  expect(stderr).toContain('--hash-seed has no effect');
+});

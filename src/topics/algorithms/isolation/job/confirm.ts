@@ -48,7 +48,7 @@ function isRepeatable({ reference }: Task, answer: TaskResult): boolean {
 }
 
 /** The outcomes that a result shows, and everything needed to run them again. */
-interface ClaimedOutcomes extends Pick<Refuted, 'model' | 'coin'> {
+interface ClaimedOutcomes extends Pick<Refuted, 'model' | 'coin' | 'hashSeed'> {
   readonly outcomes: readonly Outcome[];
 }
 
