@@ -34,6 +34,7 @@ export {
   type CheckpointPattern,
   patternOf,
   type RestorableState,
+  type UnknownReceipt,
   withCrashes,
 } from './pattern.js';
 export type { Host, Policy } from './policy/policy.js';
