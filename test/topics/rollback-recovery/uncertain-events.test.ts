@@ -16,6 +16,10 @@ test.each([
   'starting checkpoint',
   'checkpoint aborted',
   'Skipped checkpoint',
+  'checkpoint error: disk full',
+  'checkpoint timed out',
+  'checkpoint could not be saved',
+  'checkpoint started, not completed',
 ])('"%s" is no checkpoint, unless the user says so', async (text) => {
   const stdin = logEndingWith(text);
   const { stdout, stderr } = await sameview('recover - --log --crash shop', { stdin });
@@ -29,8 +33,10 @@ test.each([
   expect(told.stdout).toMatch(/bank +its current state.*discarded:.*shop\.1/s);
 });
 
-test('a checkpoint that has started and is complete counts', async () => {
-  const stdin = logEndingWith('checkpoint started at 9:00, completed');
+const SAVED = ['checkpoint started at 9:00, completed', 'checkpoint saved without error'];
+
+test.each(SAVED)('"%s" is a checkpoint', async (text) => {
+  const stdin = logEndingWith(text);
   const { stdout } = await sameview('recover - --log --crash shop', { stdin });
   expect(stdout).toMatch(/bank +its current state/);
 });
