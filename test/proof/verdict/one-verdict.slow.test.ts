@@ -74,6 +74,7 @@ const text = fc
   });
 
 const WORD = /^(accepted|sketch|unfinished|rejected|incomplete|invalid): /m;
+const MODEL_ERROR = /^(model\.|proof\.no-model$)/;
 const EXIT_CODES = {
   accepted: 0,
   sketch: 0,
@@ -90,7 +91,7 @@ async function commandVerdict(line: string, stdin: string) {
   const report = data.files?.[0] ?? data;
 
   // A file without a valid model gives a usage error, which has no verdict line.
-  if (report.shortfalls && !report.diagnostics[0]?.code.startsWith('model.')) {
+  if (report.shortfalls && !MODEL_ERROR.test(report.diagnostics[0]?.code)) {
     expect(WORD.exec(printed.stdout)?.[1]).toBe(report.verdict);
   }
   expect([printed.exit, exit]).toEqual(Array(2).fill(EXIT_CODES[report.verdict as 'accepted']));
@@ -98,7 +99,10 @@ async function commandVerdict(line: string, stdin: string) {
   return { exit, data, hints, word: report.verdict, shortfalls: report.shortfalls ?? [] };
 }
 
-law([text], { numRuns: draws(2400) })('every interface gives the same verdict', async (stdin) => {
+const WITHOUT_MODEL = (await generated('-n 4 -f 2 --format proof')).replace(/^n=.*\n/m, '');
+const forEveryText = law([text], { numRuns: draws(2400), examples: [[WITHOUT_MODEL]] });
+
+forEveryText('every interface gives the same verdict', async (stdin) => {
   const { word, shortfalls, exit, data, hints } = await commandVerdict('check -', stdin);
   expect(shortfalls.length > 0).toBe(word === 'unfinished');
   expect((await commandVerdict('verify -', stdin)).word).toBe(word);
