@@ -1,5 +1,6 @@
 import { bytesOf } from '../../../support/input/bytes.js';
 import { FORMATS, type FormatName, formatNamed } from '../../../support/input/format.js';
+import { resemblesRun } from '../../../support/input/recognition/broken-run.js';
 import { recognize } from '../../../support/input/recognition/recognize.js';
 
 /** What a file is, if a command can be about it. */
@@ -29,5 +30,7 @@ export function typeOf(name: string, text: string): FileType | undefined {
   const named = formatNamed(`sameview/${extension}`);
   // Programs of any kind write `.log` files.
   if (named !== undefined && named !== 'log') return named;
-  return format?.name ?? (/^\s*[~≈]/m.test(text) ? 'chain' : undefined);
+  if (format) return format.name;
+  if (/^\s*[~≈]/m.test(text)) return 'chain';
+  return !/[~≈]/.test(text) && resemblesRun(text) ? 'run' : undefined;
 }

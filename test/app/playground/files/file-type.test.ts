@@ -7,6 +7,9 @@ test.each([
   ['shop.run', 'web: order', 'run'],
   ['a.chain', 'sameview/proof 1', 'proof'],
   ['a.js', 'const header = `\nsameview/chain 1`;', 'algorithm'],
+  ['run.txt', 'My run\np0: a! [] b?', 'run'],
+  ['run.txt', 'Alice: a [] b?', 'run'],
+  ['notes.txt', 'Is this the right answer?', undefined],
   ['server.log', 'listening', undefined],
   ['package.json', '{"type":"module"}', undefined],
 ])('the file %s with the text %j has the type %s', (name, text, type) => {

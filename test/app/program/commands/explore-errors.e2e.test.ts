@@ -22,6 +22,8 @@ const BROKEN: readonly (readonly [command: string, name: string, text: string])[
   ['check', 'rejected.windows', WINDOWS.replace('p1=0 p2=0  #', 'p1=0 p2=1  #')],
   ['recover', 'no-header.run', 'web: order\n'],
   ['recover', 'no-header.txt', 'web: order\n'],
+  ['recover', 'title-of-run.txt', 'My run\np0: a! []\np1: a? []\n'],
+  ['recover', 'no-colon.txt', 'p0 a! []\np1: a? []\n'],
   ['recover', 'misspelled.run', 'sameview/rum 1\nweb: order!\n'],
   ['recover', 'names.run', 'web: order!\ndb: order? order?\n'],
   ['recover', 'run.json', '{"messages":[],"events":[[]]}\n'],

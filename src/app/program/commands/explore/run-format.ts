@@ -5,6 +5,7 @@ import { hasSigns, proofKindOf } from '../../../../commands/proof/proof-kind.js'
 import { readableText } from '../../../../support/input/bytes.js';
 import type { FormatName } from '../../../../support/input/format.js';
 import type { Input } from '../../../../support/input/input.js';
+import { resemblesRun } from '../../../../support/input/recognition/broken-run.js';
 import { loadStorySchema } from '../../../../topics/replication/explore.js';
 import { loadProcessNames, loadRunSchema } from '../../../../topics/rollback-recovery/explore.js';
 
@@ -27,7 +28,7 @@ const BY_EXTENSION: Readonly<Record<string, RunFormat>> = {
 /**
  * Chooses the reader for a file, or returns undefined if it is for `check`. A file whose format is
  * not recognised is probably broken, and only its own reader can say how. So its name decides, or
- * else the reader that understands its start.
+ * else the reader that understands some of it.
  */
 export async function runFormatOf({ path, input }: InputFile): Promise<RunFormat | undefined> {
   if (input.format) return BY_FORMAT[input.format.name];
@@ -62,5 +63,5 @@ async function jsonFormatOf(text: string): Promise<RunFormat | undefined> {
 async function textFormatOf(text: string): Promise<RunFormat | undefined> {
   const { prefixOf } = await loadProcessNames();
   const firstLine = /^[ \t]*[^\s#].*/m.exec(text)?.[0] ?? '';
-  return prefixOf(firstLine) ? 'run' : undefined;
+  return prefixOf(firstLine) || resemblesRun(text) ? 'run' : undefined;
 }
