@@ -26,6 +26,7 @@ th, td { border-bottom: 1px solid #999; padding: 3px 0.9em; text-align: left }
 code, pre { font-family: "Liberation Mono", Menlo, Consolas, monospace }
 code, pre { font-variant-ligatures: none }
 code { font-size: 0.9em; line-height: 1; white-space: pre }
+kbd { font: inherit; white-space: pre }
 pre { margin: 8px 0 0; padding: 6px 8px; border: 1px solid #999; line-height: 16px }
 .command { line-height: 16px } .command code { font-size: ${COMMAND_SIZE}pt }
 sub, sup { line-height: 0; font-size: 75% }
@@ -126,8 +127,13 @@ function scrollable(content: string): string {
 
 /** A command is copied from a screen as one line. In print, the styles end each span with a `\`. */
 function commandText(command: PrintedCommand): string {
-  const spans = commandLines(command).map((line) => `<span>${escapeXml(line)}`);
+  const spans = commandLines(command).map((line) => `<span>${withWholeOptions(line)}`);
   return `<p class="command"><code>${spans.join(' </span>')}</span></code></p>`;
+}
+
+/** Escapes code, and marks its options, which a browser would break after a hyphen. */
+function withWholeOptions(code: string): string {
+  return escapeXml(code).replace(/(?<=^| )--?[a-z][\w-]*/g, '<kbd>$&</kbd>');
 }
 
 /** Escapes a text, and keeps its direction from affecting its neighbours. */
@@ -140,7 +146,7 @@ export function paragraph(spans: Prose): string {
 }
 
 export function inline(spans: Prose): string {
-  return formatProse(spans, label, (code) => `<code>${escapeXml(code)}</code>`);
+  return formatProse(spans, label, (code) => `<code>${withWholeOptions(code)}</code>`);
 }
 
 /** Formats text, rendering names such as α_1^0 and p2 with subscripts and superscripts. */
