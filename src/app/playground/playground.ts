@@ -3,14 +3,20 @@ import type { DocumentHistory } from '../../explorer/editor/store/document-histo
 import { Documents } from '../../explorer/editor/store/documents.js';
 import '../../explorer/browser/editor-script.js';
 import { fill, h, set } from '../../explorer/browser/dom.js';
-import { documentMenu, missingDocument } from '../../explorer/browser/editing/source-editor.js';
+import {
+  CHANGED_ELSEWHERE,
+  documentMenu,
+  missingDocument,
+} from '../../explorer/browser/editing/source-editor.js';
 import { embeddedText } from '../../explorer/browser/frame/embedded.js';
 import { onKeys } from '../../explorer/browser/keys.js';
 import { menu, textButton, themeButton } from '../../explorer/browser/widgets/controls.js';
 import { commandsOf } from '../../scenario/command-line.js';
 import { list } from '../../support/text/list.js';
 import { newLine, substitutedLine } from './files/checking-line.js';
-import { newFiles, planOutput } from './files/written-files.js';
+import { restoreHandedOut } from './files/handed-out.js';
+import { joiningNews, placedFiles } from './files/joining-files.js';
+import { OutputKeeper } from './files/output-keeper.js';
 import type { PlaygroundData } from './html.js';
 import { linkTo } from './link/link.js';
 import {
@@ -24,8 +30,10 @@ import { OptionFields } from './options/option-fields.js';
 import { exploreCommands } from './result/drawing.js';
 import { type PythonSupport, SessionRunner } from './result/session-runner.js';
 import {
+  assignmentsIn,
   type DocumentVersion,
   type Example,
+  editedAmong,
   formatSession,
   isInLine,
   type LinkedSession,
@@ -89,7 +97,7 @@ class Playground {
     autocapitalize: 'off',
     enterkeyhint: 'go',
     oninput: () => this.#onTyped({ ...this.#session, line: this.#line.value, holdsOutput: true }),
-    onkeydown: onKeys({ Enter: () => this.#confirmLine() }),
+    onkeydown: onKeys({ Enter: () => this.#output.request(this.#runner.evaluation) }),
   });
   readonly #tabButtons = TABS.map((tab) => textButton(tab.title, () => this.#show(tab)));
   readonly #tabMenu: HTMLSelectElement = h(
@@ -109,6 +117,15 @@ class Playground {
   });
   readonly #workbench = h('main', { class: 'workbench' });
   readonly #missing = missingDocument('#');
+  readonly #output = new OutputKeeper({
+    history: () => this.#history,
+    change: (next, news) => {
+      this.#runner.carryOver(next);
+      this.#change(next, news);
+    },
+    offer: (label, accept) => this.#runner.status.offerOutput(label, accept),
+    refuse: (reason) => this.#runner.status.showRefusal(reason),
+  });
   readonly #options: OptionFields;
   readonly #runner: SessionRunner;
   readonly element: HTMLElement;
@@ -125,9 +142,9 @@ class Playground {
       read: (name) => {
         if (teachingCommandIn(this.#session.line)) this.#amend(withSecrets(this.#session, [name]));
       },
-      shown: () => this.#handleOutput(),
-      // A worksheet that is handed out needs its assignment file.
-      downloaded: () => this.#confirmLine(),
+      shown: (evaluation) => this.#output.handle(evaluation),
+      isSaved: (evaluation) => this.#output.isSaved(evaluation),
+      download: (evaluation, name, bytes) => this.#output.download(evaluation, name, bytes),
     });
     this.#runner.explorer.onEdit = (source) => {
       const text = String(Object.values(source.files)).trim();
@@ -153,8 +170,8 @@ class Playground {
 
   /** Keeps this window in step with another one that has saved the same document. */
   catchUp(): void {
-    const show = (): void => this.#show(this.#tab, DELAY.algorithm);
-    if (this.#missing.hidden) this.#source.editing.catchUp(this.#documents.get(this.#tab)!, show);
+    if (!this.#missing.hidden || !this.#history.catchUp()) return;
+    this.#show(this.#tab, DELAY.algorithm, CHANGED_ELSEWHERE);
   }
 
   get #history(): DocumentHistory {
@@ -248,8 +265,8 @@ class Playground {
     this.#runner.run({ ...this.#session, line: `${this.#session.line} --next` });
   }
 
-  /** Displays a tab's current session, and runs it after `delay` milliseconds. */
-  #show(tab: Tab, delay = 0): void {
+  /** Displays a tab's current session with a notice, and runs it after `delay` milliseconds. */
+  #show(tab: Tab, delay = 0, news = ''): void {
     const documents = this.#documents.get(tab)!;
     if (documents.history() !== this.#shown) {
       this.#shown = documents.history();
@@ -259,7 +276,9 @@ class Playground {
       this.#showPane('Input');
     }
     this.#tab = tab;
-    this.#amend(withCurrentSecrets(this.#session, this.#history.sessions));
+    this.#output.reset();
+    const { session, copies } = restoreHandedOut(this.#session);
+    this.#amend(withCurrentSecrets(session, [...this.#history.sessions, session]));
     this.#showTab(tab);
     const { ids } = documents;
     fill(
@@ -271,7 +290,7 @@ class Playground {
     if (this.#line.value !== line) this.#line.value = line;
     this.#options.follow(line);
     set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
-    this.#source.show(tab, this.#startOf(tab), documents);
+    this.#source.show(tab, this.#startOf(tab), documents, [news, ...copies.map(copyNews)]);
     this.#followFile();
     this.#runner.run(this.#session, delay);
   }
@@ -305,37 +324,6 @@ class Playground {
     return newLine(session, name, earlier, this.#options.declared);
   }
 
-  /** Takes the command line as complete, so that its files may join the document. */
-  #confirmLine(): void {
-    if (!this.#session.holdsOutput) return;
-    this.#amend({ ...this.#session, holdsOutput: false });
-    this.#runner.carryOver(this.#session);
-    this.#handleOutput();
-  }
-
-  /** Adds the files that the command line has written, offers to, or says why it cannot. */
-  #handleOutput(): void {
-    const { written, reads = [] } = this.#runner.evaluation ?? {};
-    const files = newFiles(this.#session, written);
-    if (files.length === 0) return;
-    const plan = planOutput(this.#session, files, reads);
-    if (plan.kind === 'too-large') {
-      this.#source.editing.tell(plan.reason);
-      return;
-    }
-
-    const keep = (): void => {
-      this.#runner.carryOver(plan.next);
-      this.#change(plan.next);
-      // Otherwise the notice says that the browser has refused to store it.
-      if (!this.#history.isSaved) return;
-      this.#source.editing.tell(`Saved ${list(files.map(([name]) => name))} in this document.`);
-    };
-    // A change would erase the steps to redo.
-    if (plan.kind === 'add' && !this.#history.canRedo) keep();
-    else this.#runner.status.offerOutput(plan.action, keep);
-  }
-
   #onTyped(session: DocumentVersion): void {
     this.#history.change(session, Date.now());
     this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
@@ -346,9 +334,9 @@ class Playground {
     this.#show(this.#tab, DELAY.other);
   }
 
-  #change(session: DocumentVersion): void {
+  #change(session: DocumentVersion, news?: string): void {
     this.#history.change(session);
-    this.#show(this.#tab);
+    this.#show(this.#tab, 0, news);
   }
 
   /** Updates what the document records about its files, which needs no run and no undo step. */
@@ -362,12 +350,15 @@ class Playground {
     this.#documents.get(tab)!.open(session);
     this.#show(tab);
     if (shown !== undefined) this.#source.select(shown);
+    // Without a file, the input has only the tab's own questions.
+    if (Object.keys(files).length === 0) this.#showPane('Result');
   }
 
   /** Opens a stored document, because the URL contains any other until its first change. */
   #loadPrivately(session: Session, tab = tabFor(session)): void {
     this.#load({ line: session.line, files: {} }, tab);
     this.#change({ secretIds: [], ...session });
+    this.#showPane('Input');
   }
 
   /** The explorer's source is as secret as the files that it was made from. */
@@ -387,33 +378,43 @@ class Playground {
 
   /**
    * Opens files from the user's computer as a new document, and checks the first that has a known
-   * type. If none has, the current document may need them, so they are added to that.
+   * type. They join the current document instead if that has an assignment, or if none has a type.
    */
   async #open(chosen: readonly File[]): Promise<void> {
-    const files = await textsOf(chosen);
+    const texts = await textsOf(chosen);
     // A string is an error message.
-    if (typeof files === 'string') return this.#source.editing.tell(files);
+    if (typeof texts === 'string') return this.#source.editing.tell(texts);
+    if (assignmentsIn(this.#session).length > 0) return this.#join(texts);
 
-    const opened = { line: '', files };
-    for (const name of Object.keys(files)) {
+    const opened = { line: '', files: placedFiles({ line: '', files: {} }, texts) };
+    for (const name of [...assignmentsIn(opened), ...Object.keys(opened.files)]) {
       const type = typeIn(opened, name);
       if (type === undefined) continue;
-      this.#loadPrivately({ line: this.#newLine(opened, name), files }, tabForType(type));
+      this.#loadPrivately({ ...opened, line: this.#newLine(opened, name) }, tabForType(type));
       return this.#source.select(name);
     }
-    this.#add(files);
+    this.#join(texts);
   }
 
-  #add(files: Session['files']): void {
+  /** Adds files to the current document, and asks first if that replaces an edited one. */
+  #join(texts: Session['files']): void {
+    const files = placedFiles(this.#session, texts);
     const names = Object.keys(files);
-    if (names[0] === undefined) return;
-    this.#change(withEdited(this.#session, files));
-    this.#source.select(names[0]);
-    if (isInLine(this.#session, names[0])) return;
-    this.#source.editing.tell(
-      `Added ${list(names)} to this document. To use a file whose format is not recognised, ` +
-        'name it in the command line.',
-    );
+    const [first] = names;
+    if (first === undefined) return;
+
+    const add = (): void => {
+      this.#change(withEdited(this.#session, files), joiningNews(this.#session, names));
+      this.#source.select(first);
+    };
+    const changed = names.filter((name) => files[name] !== this.#session.files[name]);
+    const edited = editedAmong(this.#session, changed);
+    const question = [
+      'Nothing was opened yet, because this document has another version. ',
+      textButton(`Replace your version of ${list(edited)}`, add),
+    ];
+    if (edited.length === 0) add();
+    else this.#source.editing.tell(question);
   }
 
   async #share(): Promise<void> {
@@ -430,4 +431,8 @@ class Playground {
       window.prompt(`Copy this link. ${link.contents}`, url);
     }
   }
+}
+
+function copyNews(name: string): string {
+  return `A worksheet that you have downloaded needs the earlier file, so it is kept as ${name}.`;
 }

@@ -1,21 +1,27 @@
 import { packText, unpackText } from '../../explorer/editor/packed-text.js';
-import { type Session, sessionIn } from '../../explorer/editor/store/session.js';
+import {
+  type MarkedSession,
+  type Session,
+  sessionIn,
+} from '../../explorer/editor/store/session.js';
 import { commandsOf, lineOf } from '../../scenario/command-line.js';
 import { type FileType, typeOf } from './files/file-type.js';
 
 export type { Session };
 
 /** A session, and what its document records about the files. A link has no such records. */
-export interface DocumentVersion extends Session {
-  /** The IDs of the files that no link may hold. Absent if release 3.0.0 or older stored this. */
-  readonly secretIds?: readonly string[];
+export interface DocumentVersion extends MarkedSession {
   /** A file's ID is its name, unless it is listed here. It keeps its ID when it is renamed. */
   readonly ids?: Readonly<Record<string, string>>;
   /** The files that a command has written, and that the user has not edited since. */
   readonly generated?: readonly string[];
   /** Set while the command's output is only added on request, as for a half-typed line. */
   readonly holdsOutput?: boolean;
+  /** The files that the key and the grading of each downloaded worksheet need. */
+  readonly handedOut?: readonly NamedText[];
 }
+
+export type NamedText = readonly [name: string, text: string];
 
 /** A named session to start from. */
 export interface Example extends Session {
@@ -63,6 +69,21 @@ export function typeIn({ files }: Session, name: string): FileType | undefined {
   return typeof text === 'string' ? typeOf(name, text) : undefined;
 }
 
+/** The names of a session's assignments, which are recognised by their content alone. */
+export function assignmentsIn({ files }: Session): readonly string[] {
+  const known = ASSIGNMENTS.get(files);
+  if (known) return known;
+
+  const names = Object.entries(files)
+    .filter(([, text]) => typeof text === 'string' && typeOf('', text) === 'assignment')
+    .map(([name]) => name);
+  ASSIGNMENTS.set(files, names);
+  return names;
+}
+
+/** Every keystroke asks about all versions of the document. */
+const ASSIGNMENTS = new WeakMap<Session['files'], readonly string[]>();
+
 /** Whether the command line names a file as an input. */
 export function isInLine({ line }: Session, name: string): boolean {
   return commandsOf(line).some((words) =>
@@ -84,6 +105,14 @@ export function idOf({ ids = {} }: DocumentVersion, name: string): string {
   return (Object.hasOwn(ids, name) && ids[name]) || name;
 }
 
+/** Those of the named files that have the user's own text, and so are not replaced unasked. */
+export function editedAmong(
+  { files, generated = [] }: DocumentVersion,
+  names: readonly string[],
+): readonly string[] {
+  return names.filter((name) => Object.hasOwn(files, name) && !generated.includes(name));
+}
+
 /** Adds or replaces files with the user's own texts. */
 export function withEdited(session: DocumentVersion, files: Session['files']): DocumentVersion {
   const generated = session.generated?.filter((name) => !Object.hasOwn(files, name)) ?? [];
@@ -93,7 +122,8 @@ export function withEdited(session: DocumentVersion, files: Session['files']): D
 /** Removes a file. If the command line writes it, it comes back only on request. */
 export function withoutFile(session: DocumentVersion, removed: string): DocumentVersion {
   const files = Object.entries(session.files).filter(([name]) => name !== removed);
-  return { ...session, files: Object.fromEntries(files), holdsOutput: true };
+  const handedOut = session.handedOut?.filter(([, text]) => text !== session.files[removed]) ?? [];
+  return { ...session, files: Object.fromEntries(files), holdsOutput: true, handedOut };
 }
 
 /** Renames a file, in the command line too. */

@@ -101,6 +101,8 @@ test.each(TYPES)('a verdict names its file if another %s is on the screen', asyn
   const bob = `bob-${type}${extension}`;
   const text = readFileSync(path, 'utf8');
 
+  // The files would join the previous test's document if that had an assignment.
+  await follow('commands');
   await openFiles({ [alice]: text, [bob]: `${text}\n` });
   const line = await commandLine().inputValue();
   expect(line.split(/ -[nf] /)[0]).toBe([...commandFor(type), alice].join(' '));

@@ -1,36 +1,39 @@
 import { readableText } from '../../../support/input/bytes.js';
 import { list } from '../../../support/text/list.js';
 import { isSecret, teachingCommandIn, withSecrets } from '../link/secret-files.js';
-import type { DocumentVersion } from '../session.js';
+import { type DocumentVersion, editedAmong, type NamedText } from '../session.js';
 import { editorText, MAX_MEGABYTES } from '../source/opened-files.js';
 
-/** The files that a command line has written, by their paths. */
-export type WrittenFiles = ReadonlyMap<string, Uint8Array>;
+/** The files that a command line has used. */
+export interface FinishedRun {
+  /** The files that it has written, by their paths. */
+  readonly written?: ReadonlyMap<string, Uint8Array>;
+  /** The document's files that it has read. */
+  readonly reads?: readonly string[];
+}
 
 /** Documents and diagrams, which no command reads, and the copies that Undo makes unnecessary. */
 const NEVER_READ =
   /\.(?:html?|svg|tex|tikz|md|mmd|mermaid|dot|gv|v|xml|zip)$|(?:^|\/)\.sameview-backups\//i;
 
-/** The written files that a later command may read, and that the session lacks in this version. */
-export function newFiles(
-  session: DocumentVersion,
-  written: WrittenFiles = new Map(),
-): [string, string][] {
+/** The written files that a later command may read. */
+export function readableFiles({ written = new Map() }: FinishedRun): NamedText[] {
   return [...written]
     .filter(([path]) => !NEVER_READ.test(path))
-    .map(([path, bytes]): [string, string] => [
-      path.replace(/^\.\//, ''),
-      editorText(readableText(bytes)),
-    ])
-    .filter(([name, text]) => session.files[name] !== text);
+    .map(([path, bytes]) => [path.replace(/^\.\//, ''), editorText(readableText(bytes))]);
+}
+
+/** The written files that a later command may read, and that the session lacks in this version. */
+export function newFiles(session: DocumentVersion, run: FinishedRun): NamedText[] {
+  return readableFiles(run).filter(([name, text]) => session.files[name] !== text);
 }
 
 /** What can be done with the files that a command line has written. */
 export type OutputPlan =
   | { readonly kind: 'too-large'; readonly reason: string }
   | {
-      /** With `offer`, the user has to agree first. */
-      readonly kind: 'add' | 'offer';
+      /** With `replace`, an edited file is overwritten, so the user has to agree first. */
+      readonly kind: 'add' | 'replace';
       /** Says what adding the files does, as a button's label. */
       readonly action: string;
       readonly next: DocumentVersion;
@@ -42,7 +45,7 @@ export type OutputPlan =
  */
 export function planOutput(
   session: DocumentVersion,
-  files: readonly (readonly [name: string, text: string])[],
+  files: readonly NamedText[],
   reads: readonly string[],
 ): OutputPlan {
   const [tooLarge] = files.find(([, text]) => text.length > MAX_MEGABYTES * 1e6) ?? [];
@@ -65,12 +68,8 @@ export function planOutput(
     teachingCommandIn(session.line) !== undefined || reads.some((name) => isSecret(session, name));
   const next = isFromSecrets ? withSecrets(added, names) : added;
 
-  const edited = names.filter(
-    (name) => Object.hasOwn(session.files, name) && !generated.includes(name),
-  );
-  if (edited.length > 0) {
-    return { kind: 'offer', action: `Replace your version of ${list(edited)}`, next };
-  }
-  const action = `Save ${list(names)} in this document`;
-  return { kind: session.holdsOutput ? 'offer' : 'add', action, next };
+  const edited = editedAmong(session, names);
+  return edited.length > 0
+    ? { kind: 'replace', action: `Replace your version of ${list(edited)}`, next }
+    : { kind: 'add', action: `Save ${list(names)} in this document`, next };
 }

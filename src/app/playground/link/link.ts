@@ -48,8 +48,8 @@ function reasonAgainst(
   const secrets = names.filter((name) => isSecret(session, name));
   if (secrets.length > 0) {
     return (
-      `The command reads ${list(secrets)}. Assignments and the files used with worksheet or ` +
-      'grade are never shared, because they could give away the key or students’ data.'
+      `The command reads ${list(secrets)}. Files that were in a document with an assignment, or ` +
+      'were used with worksheet or grade, could give away the key or students’ data.'
     );
   }
 

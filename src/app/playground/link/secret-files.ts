@@ -1,12 +1,11 @@
 import { normalize } from 'pathe';
 import { commandsOf } from '../../../scenario/command-line.js';
-import { typeOf } from '../files/file-type.js';
-import { type DocumentVersion, idOf } from '../session.js';
+import { assignmentsIn, type DocumentVersion, idOf } from '../session.js';
 
 /*
- * A file is secret if it is an assignment, or if `worksheet` or `grade` has read or written it.
- * The mark belongs to the file's ID, in all versions of the document, so that no edit, rename or
- * Undo takes it away.
+ * A file is secret if its document has held an assignment along with it, or if `worksheet` or
+ * `grade` has read or written it. The mark belongs to the file's ID, in all versions of the
+ * document, so that no edit, rename or Undo takes it away.
  */
 
 const TEACHING_COMMANDS: readonly string[] = ['worksheet', 'grade'];
@@ -38,8 +37,11 @@ export function withCurrentSecrets(
   versions: readonly DocumentVersion[],
 ): DocumentVersion {
   const marked = versions.flatMap(({ secretIds = [] }) => secretIds);
-  const updated = withSecretIds(session, [...marked, ...unrecordedSecretIds(versions)]);
-  return withSecrets(updated, [...assignmentsIn(session), ...teachingArguments(session)]);
+  const withAssignment = versions
+    .filter((version) => assignmentsIn(version).length > 0)
+    .flatMap((version) => Object.keys(version.files).map((name) => idOf(version, name)));
+  const ids = [...marked, ...withAssignment, ...unrecordedSecretIds(versions)];
+  return withSecrets(withSecretIds(session, ids), teachingArguments(session));
 }
 
 /** Gives new IDs to the files of an example, which replace those that had their names. */
@@ -60,13 +62,6 @@ function unrecordedSecretIds(versions: readonly DocumentVersion[]): readonly str
     (version) => teachingCommandIn(version.line) || assignmentsIn(version).length > 0,
   );
   return isForTeaching ? unrecorded.flatMap(({ files }) => Object.keys(files)) : [];
-}
-
-/** An assignment is recognised by its content, whatever its extension is. */
-function assignmentsIn({ files }: DocumentVersion): readonly string[] {
-  return Object.entries(files)
-    .filter(([, text]) => typeof text === 'string' && typeOf('', text) === 'assignment')
-    .map(([name]) => name);
 }
 
 /** The files given to `worksheet` or `grade`, which may fail or be stopped before it reads them. */

@@ -26,7 +26,7 @@ export function focusOn(file: string | undefined, session: Session, output: Prog
 
   const subject = subjectOf(session);
   const missing = fileResults.size === 0 ? output.missing : undefined;
-  return { exit, verdict, subject, missing: missing && `${subject}: ${missing}`, failures };
+  return { exit, verdict, subject, missing, failures };
 }
 
 /** Narrows commands that check several files to one of them, to draw or explore that file. */

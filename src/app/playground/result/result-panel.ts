@@ -1,7 +1,6 @@
 import { withColoursOfPage } from '../../../draw/render/svg-style.js';
 import { type Child, fill, h, set } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
-import { save } from '../../../explorer/browser/widgets/download.js';
 import { type TracedRound, traceTable } from '../../../topics/algorithms/playground-page.js';
 import type { Session } from '../session.js';
 import type { Evaluation } from './evaluate.js';
@@ -14,6 +13,9 @@ const MIN_SCALE = 0.6;
 /** A report with more lines than this goes below its diagram. */
 const MAX_LEADING_LINES = 10;
 
+/** Downloads one of the files that a command line has written. */
+export type Download = (evaluation: Evaluation, name: string, bytes: Uint8Array) => void;
+
 /** Shows a command's report and its diagram. */
 export class ResultPanel {
   readonly element = h('section', { class: 'result', 'aria-label': 'Result' });
@@ -22,7 +24,7 @@ export class ResultPanel {
   /** `open` is called with an algorithm that the reader wants to edit. */
   constructor(
     readonly open: (session: Session) => void,
-    readonly onDownload: () => void,
+    readonly download: Download,
   ) {}
 
   /** The maximum width of a diagram, in pixels. On a phone, the panel itself may be hidden. */
@@ -33,6 +35,8 @@ export class ResultPanel {
   /** Dims the result, which stays in place until there is a new one. */
   markOutdated(): void {
     set(this.element, 'aria-busy', 'true');
+    // Its files no longer belong to the document on the screen.
+    for (const button of this.#downloadButtons) button.disabled = true;
   }
 
   /** Folds the last result away, because no new one will replace it. */
@@ -42,16 +46,24 @@ export class ResultPanel {
     fill(this.element, h('p', { class: 'note' }, 'This version has no result yet.'), earlier);
   }
 
-  show(evaluation: Evaluation | undefined): void {
+  /** `subject` names what the result is about, if that is not the file on the screen. */
+  show(evaluation: Evaluation | undefined, subject?: string): void {
     const { missing, algorithm } = evaluation ?? {};
+    const focused = this.#downloadButtons.findIndex((button) => button.matches(':focus'));
     this.#shown = evaluation;
     set(this.element, 'aria-busy', undefined);
     fill(
       this.element,
+      subject && h('h2', { class: 'subject' }, `Result for ${subject}`),
       missing && h('p', { class: 'note missing' }, missing),
-      evaluation && [downloadsOf(evaluation, this.onDownload), partsOf(evaluation)],
+      evaluation && [downloadsOf(evaluation, this.download), partsOf(evaluation)],
       algorithm && this.#sourceOf(algorithm),
     );
+    this.#downloadButtons[focused]?.focus();
+  }
+
+  get #downloadButtons(): readonly HTMLButtonElement[] {
+    return [...this.element.querySelectorAll<HTMLButtonElement>('.downloads button')];
   }
 
   #sourceOf(algorithm: Session): Child {
@@ -65,17 +77,14 @@ export class ResultPanel {
 }
 
 /** A button for each file that the command line has written, apart from hidden ones. */
-function downloadsOf({ written = new Map() }: Evaluation, onDownload: () => void): Child {
-  const buttons = [...written]
+function downloadsOf(evaluation: Evaluation, download: Download): Child {
+  const buttons = [...(evaluation.written ?? [])]
     .filter(([path]) => !/(?:^|\/)\.[^./]/.test(path))
     .map(([path, bytes]) => {
       const name = path.replace(/.*\//s, '');
-      return textButton(`Download ${name}`, () => {
-        save(name, new Blob([bytes.slice()]));
-        onDownload();
-      });
+      return textButton(`Download ${name}`, () => download(evaluation, name, bytes));
     });
-  return buttons.length === 0 ? undefined : h('p', { class: 'row' }, buttons);
+  return buttons.length === 0 ? undefined : h('p', { class: 'downloads row' }, buttons);
 }
 
 function partsOf(evaluation: Evaluation): Child {

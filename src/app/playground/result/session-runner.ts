@@ -10,13 +10,14 @@ import {
   type RunnerOffer,
 } from '../../../topics/algorithms/playground-page.js';
 import type { RunState } from '../link/link.js';
+import { teachingCommandIn } from '../link/secret-files.js';
 import { PlaygroundProgram, type ProgramInput, type ProgramReport } from '../program.js';
 import type { Session } from '../session.js';
 import { exploreCommands } from './drawing.js';
 import { type Evaluation, evaluate, figureOf } from './evaluate.js';
 import { ExplorerDialog } from './explorer-dialog.js';
 import { commandsFor, focusOn } from './focus.js';
-import { ResultPanel } from './result-panel.js';
+import { type Download, ResultPanel } from './result-panel.js';
 import { StatusLine } from './status-line.js';
 
 /** What the site's playground adds to run Python. */
@@ -35,11 +36,14 @@ export interface ResultActions {
   read(name: string): void;
   /** Reports that a result is on the screen. It may have files to add to the document. */
   shown(evaluation: Evaluation): void;
-  /** Reports that the user has downloaded a file that the command line has written. */
-  readonly downloaded: () => void;
+  /** Whether the document has the files that the command line has written. */
+  isSaved(evaluation: Evaluation): boolean;
+  readonly download: Download;
 }
 
 type Commands = ProgramInput['commands'];
+
+const PREVIEW = 'This is a preview. Its files are not stored in this document yet.\n';
 
 const PYTHON_MEGABYTES = 16;
 
@@ -86,7 +90,7 @@ export class SessionRunner {
     readonly python: PythonSupport | undefined,
     readonly actions: ResultActions,
   ) {
-    this.result = new ResultPanel(actions.open, actions.downloaded);
+    this.result = new ResultPanel(actions.open, actions.download);
   }
 
   /** The current result. Undefined while there is none on the screen. */
@@ -259,11 +263,19 @@ export class SessionRunner {
   }
 
   #showResult(evaluation: Evaluation): void {
-    const { missing } = focusOn(this.#file, this.#session, evaluation);
-    this.result.show({ ...evaluation, missing });
+    const { missing, subject } = focusOn(this.#file, this.#session, evaluation);
+    this.result.show({ ...evaluation, missing, stderr: this.#notesOf(evaluation) }, subject);
     this.#figure = evaluation.figure;
     set(this.saveFigure, 'hidden', this.#figure === undefined);
     this.actions.shown(evaluation);
+  }
+
+  /** `worksheet` and `grade` say what they have saved, which is only true once the page has. */
+  #notesOf(evaluation: Evaluation): string {
+    const { exit, stderr, written } = evaluation;
+    const isTeaching = teachingCommandIn(this.#session.line) !== undefined;
+    const hasWritten = exit !== EXIT.invalid && written !== undefined && written.size > 0;
+    return isTeaching && hasWritten && !this.actions.isSaved(evaluation) ? PREVIEW : stderr;
   }
 
   /** Stops the job, and prepares for another run of a session like this one. */

@@ -17,6 +17,7 @@ export class StatusLine {
   readonly #badge = h('p', { class: 'verdict', role: 'status' });
   readonly #progress = h('p', { class: 'progress' });
   readonly #failures = h('p', { class: 'failures' });
+  readonly #refusal = h('p', { class: 'refusal', role: 'alert' });
   readonly #output = h('p', { class: 'output' });
   readonly #button = textButton('', () => this.#act?.());
   readonly #offer = textButton('', () => this.#check?.(), {
@@ -28,6 +29,7 @@ export class StatusLine {
     { class: 'status row' },
     h('div', { class: 'outcome' }, this.#badge, this.#button, this.#offer),
     this.#failures,
+    this.#refusal,
     this.#output,
     this.#progress,
   );
@@ -44,6 +46,11 @@ export class StatusLine {
   /** Offers to add the command's output to the document, until the status changes. */
   offerOutput(label: string, accept: () => void): void {
     fill(this.#output, textButton(label, accept));
+  }
+
+  /** Says why the command's output was not saved or downloaded, until the status changes. */
+  showRefusal(reason: string): void {
+    fill(this.#refusal, reason);
   }
 
   showWorking(words: string, stop: () => void): void {
@@ -74,6 +81,7 @@ export class StatusLine {
     this.#badge.className = `verdict ${kind}`;
     if (this.#badge.textContent !== words) fill(this.#badge, words);
     fill(this.#failures);
+    fill(this.#refusal);
     fill(this.#output);
     fill(this.#progress);
     fill(this.#button, action?.[0]);

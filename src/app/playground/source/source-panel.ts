@@ -115,8 +115,8 @@ export class SourcePanel {
     return this.editing.file || undefined;
   }
 
-  /** `start` is the session with which the tab began. */
-  show(tab: Tab, start: Example, documents: Documents): void {
+  /** `start` is the session with which the tab began. `news` is shown if the document is saved. */
+  show(tab: Tab, start: Example, documents: Documents, news: readonly string[]): void {
     const history = documents.history();
     const session = history.current;
     const { editor, builder, download } = this.editing;
@@ -147,7 +147,7 @@ export class SourcePanel {
     set(this.#hint, 'hidden', names.length > 0 && tab.questions !== undefined);
     for (const it of this.#questions.querySelectorAll('button'))
       set(it, 'aria-pressed', String(it.value === session.line));
-    this.editing.showHistory(history);
+    this.editing.showHistory(history, news);
   }
 
   /** Shows a result's errors and goals. */

@@ -11,7 +11,7 @@ import { Editor } from '../../editor/editor.js';
 import { languageOf } from '../../editor/language.js';
 import { packText, unpackText } from '../../editor/packed-text.js';
 import { Documents } from '../../editor/store/documents.js';
-import { isSameSession, type Session } from '../../editor/store/session.js';
+import { isSameSession, mayHaveSecrets, type Session } from '../../editor/store/session.js';
 import { rejectionOf } from '../../embedded-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { hintSentence } from '../../views/rejection-words.js';
@@ -23,7 +23,7 @@ import type { Presentation } from '../frame/presentation.js';
 import type { ChainPage } from '../proof/chain-page.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
-import { documentMenu, missingDocument, SourceEditor } from './source-editor.js';
+import { CHANGED_ELSEWHERE, documentMenu, missingDocument, SourceEditor } from './source-editor.js';
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
 const DEBOUNCE_MS = 150;
@@ -92,7 +92,7 @@ export class EditPage implements Mode {
       h('div', { class: 'answer' }, this.#status, builder.element),
     );
     window.onstorage = () => {
-      if (this.#form.isConnected) this.#editing.catchUp(this.#documents, () => this.#show());
+      if (this.#form.isConnected) this.#catchUp();
     };
   }
 
@@ -118,12 +118,27 @@ export class EditPage implements Mode {
     return { ...this.#original, text: String(files[this.#original.file] ?? '') };
   }
 
-  /** The edited documents that this page checks as their command line says. */
+  /**
+   * The edited documents that this page checks as their command line says. Those with secret files
+   * are left to the playground, because this page puts its text into the URL.
+   */
   get #editedIds(): readonly string[] {
     return this.#documents.ids.filter((id) => {
-      const { isEdited, current } = this.#documents.history(id);
-      return isEdited && current.line === this.#original.line;
+      const { isEdited, current, sessions } = this.#documents.history(id);
+      return isEdited && current.line === this.#original.line && !sessions.some(mayHaveSecrets);
     });
+  }
+
+  /** Follows another window, unless that has made the document secret. */
+  #catchUp(): void {
+    const { text } = this.#source;
+    const history = this.#documents.history();
+    if (!history.catchUp()) return;
+
+    const isSecret = history.sessions.some(mayHaveSecrets);
+    if (isSecret) this.#documents.open(this.#sessionOf(text));
+    this.#show();
+    if (!isSecret) this.#editing.tell(CHANGED_ELSEWHERE);
   }
 
   #sessionOf(text: string): Session {

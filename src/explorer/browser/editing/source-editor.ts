@@ -80,15 +80,8 @@ export class SourceEditor {
     this.tell(history.isSaved ? notices.join(' ').trim() : NOT_SAVED);
   }
 
-  /** Calls `show` if another window has saved the current document. */
-  catchUp(documents: Documents, show: () => void): void {
-    if (!documents.history().catchUp()) return;
-    show();
-    this.tell('This document was changed in another window. Undo takes that change back.');
-  }
-
   /** Shows a sentence until the next change. */
-  tell(words: string): void {
+  tell(words: Child): void {
     this.#keepingBoardStill(() => fill(this.#notice, words || undefined));
   }
 
@@ -152,6 +145,9 @@ export class SourceEditor {
 
 /** The signs of a chain that most keyboards lack. */
 const SIGNS = '~≈αβ…≤≠';
+
+export const CHANGED_ELSEWHERE =
+  'This document was changed in another window. Undo takes that change back.';
 
 const NOT_SAVED = 'This browser does not save your work here. Download it before you leave.';
 

@@ -81,6 +81,13 @@ export class DocumentHistory {
     this.#lastTyped = lastTyped;
   }
 
+  /** Like `amend`, for something that neither Undo nor Redo may take away. */
+  amendAll(update: (session: Session) => Session): void {
+    const { past, current, future } = this.#versions;
+    this.#versions = { ...this.#versions, past: past.map(update), future: future.map(update) };
+    this.amend(update(current));
+  }
+
   undo(): void {
     const { past, current, future } = this.#versions;
     if (past.length === 0) return;

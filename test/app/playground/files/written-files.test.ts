@@ -19,7 +19,7 @@ test('only files that commands read are new, and only if their text has changed'
     'a.csv': '',
   };
   const written = new Map(Object.entries(texts).map(([path, text]) => [path, bytesOf(text)]));
-  expect(newFiles(session('x\n'), written)).toEqual([['a.csv', '']]);
+  expect(newFiles(session('x\n'), { written })).toEqual([['a.csv', '']]);
 });
 
 const WRITTEN = [['a.chain', 'generated']] as const;
@@ -33,7 +33,7 @@ function afterWriting(start: DocumentVersion, reads: readonly string[] = []): Do
 test('a command replaces its own file, but asks about one that the user has edited', () => {
   const written = afterWriting({ line: '', files: {} });
   const edited = withEdited(written, { 'a.chain': 'mine' });
-  const question = { kind: 'offer', action: 'Replace your version of a.chain' };
+  const question = { kind: 'replace', action: 'Replace your version of a.chain' };
 
   expect(planOutput(written, WRITTEN, []).kind).toBe('add');
   expect(planOutput({ ...edited, line: 'another' }, WRITTEN, [])).toMatchObject(question);
@@ -45,14 +45,6 @@ test('a command replaces its own file, but asks about one that the user has edit
     'a.chain',
   );
   expect(planOutput(renamed, WRITTEN, [])).toMatchObject(question);
-});
-
-test('a file is only offered while the line is being typed, or after it was removed', () => {
-  const removed = withoutFile(afterWriting({ line: '', files: {} }), 'a.chain');
-  expect(removed.files).toEqual({});
-  for (const start of [removed, { line: '', files: {}, holdsOutput: true }]) {
-    expect(planOutput(start, WRITTEN, []).kind).toBe('offer');
-  }
 });
 
 test('a file is secret if worksheet has written it, or if it was made from a secret file', () => {

@@ -29,9 +29,9 @@ test.each([
   expect(secretsOf({ line, files, secretIds: [] })).toEqual(secrets);
 });
 
-test('an assignment is secret under any name', () => {
+test('an assignment under any name makes all files of its document secret', () => {
   const files = { 'a.js': ASSIGNMENT, mine: '' };
-  expect(secretsOf({ line: 'check mine', files, secretIds: [] })).toEqual(['a.js']);
+  expect(secretsOf({ line: 'check mine', files, secretIds: [] })).toEqual(['a.js', 'mine']);
 });
 
 test('a mark survives a rename, a reload, and undoing an earlier rename', () => {
@@ -62,4 +62,10 @@ test('in a document that 3.0.0 stored with an assignment, every file is secret',
   expect(secretsOf(withAssignment)).toEqual(['ada', 'hw']);
   expect(secretsOf(old, [withAssignment])).toEqual(['ada']);
   expect(secretsOf(old, [{ ...old, line: 'grade 7 .' }])).toEqual(['ada']);
+});
+
+test('a file stays secret once its document has held an assignment next to it', () => {
+  const before = { line: 'check ada', files: { ada: '', hw: ASSIGNMENT }, secretIds: ['hw'] };
+  const after = { ...before, files: { ada: '', later: '' } };
+  expect(secretsOf(after, [before])).toEqual(['ada']);
 });

@@ -256,3 +256,21 @@ test('the board of a finished chain shows a syntax error, and no contradiction',
   expect(broken).not.toContain('contradiction');
   expect(await boardAfter(chain, 'Accepted')).toContain('which is a contradiction');
 });
+
+test('the editor neither lists nor follows a document that the playground has marked', async () => {
+  const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
+  await visit.page.locator('.cm-content').fill('# mine');
+
+  // This is what the page sees if the playground saves the document in another window.
+  await visit.page.evaluate(() => {
+    const key = Object.keys(localStorage).find((name) => name.startsWith('sameview/chain'))!;
+    const stored = JSON.parse(localStorage.getItem(key)!);
+    const files = { 'mine.chain': '# secret' };
+    stored.current = { ...stored.current, files, secretIds: ['mine.chain'] };
+    localStorage.setItem(key, JSON.stringify(stored));
+    dispatchEvent(new Event('storage'));
+  });
+  await expect.poll(() => visit.count('button:text("Delete"):visible')).toBe(0);
+  expect(await editorText(visit)).toBe('# mine');
+  expect(await visit.page.getByLabel('Documents').isVisible()).toBe(false);
+});

@@ -1,0 +1,215 @@
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { formatSession, type Session } from '../../../src/app/playground/session.js';
+import { sharedChromium, type Visit } from '../../explorer/browser/chromium.js';
+import { editorText, PHONE } from '../../explorer/browser/tapping.js';
+import { sharedFolder, writerIn } from '../../folder.js';
+import { assertLaw, draws } from '../../law.js';
+import { sameview } from '../cli/sameview.js';
+
+const PAGE = new URL('../../../dist/playground.html', import.meta.url).href;
+const SHEET = 'worksheet --exercises witness -o hw.html';
+const NO_FILES = { line: 'view 01', files: {} };
+
+const chromium = sharedChromium();
+const write = writerIn(sharedFolder());
+
+const open = (session: Session, options = {}) =>
+  chromium.visit(`${PAGE}#${formatSession(session)}`, options);
+const finished = (visit: Visit) => visit.page.locator('.verdict:not(.working)').waitFor();
+const commandLine = (visit: Visit) => visit.page.getByLabel('Command line');
+
+/** Types a line as an undo step of its own, by letting the page's clock jump first. */
+async function type(visit: Visit, line: string): Promise<void> {
+  await visit.page.evaluate(() => {
+    const { now } = Date;
+    Date.now = () => now() + 2000;
+  });
+  await commandLine(visit).fill(line);
+  await finished(visit);
+}
+
+async function enter(visit: Visit, line: string): Promise<void> {
+  await type(visit, line);
+  await commandLine(visit).press('Enter');
+}
+
+async function reload(visit: Visit): Promise<void> {
+  await visit.page.reload();
+  visit.requests.length = 1;
+  await finished(visit);
+}
+
+function openFiles(visit: Visit, files: Record<string, string>): Promise<void> {
+  const chosen = Object.entries(files).map(([name, text]) => ({
+    name,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(text),
+  }));
+  return visit.page.locator('[type=file]').setInputFiles(chosen);
+}
+
+/** The files of the document on the screen, as the browser has stored them. */
+function storedFiles(visit: Visit): Promise<Record<string, string>> {
+  return visit.page.evaluate(
+    () => JSON.parse(localStorage.getItem(`sameview/${location.hash.slice(1)}`)!).current.files,
+  );
+}
+
+/** The worksheets that the stored assignments give on the command line. */
+async function storedSheets(visit: Visit): Promise<readonly string[]> {
+  const texts = Object.values(await storedFiles(visit));
+  const runs = texts.map((text, index) =>
+    sameview(`worksheet ${write(`${index}/hw.assignment.json`, text)} --format html`),
+  );
+  return (await Promise.all(runs)).map(({ stdout }) => stdout);
+}
+
+const LINES = {
+  plain: SHEET,
+  hard: `${SHEET} --difficulty hard`,
+  larger: `${SHEET} -n 5`,
+};
+type Step = keyof typeof LINES | 'Enter' | 'Undo' | 'Redo' | 'reload' | 'Download';
+
+/** Returns the worksheet if the step has downloaded one. */
+async function perform(visit: Visit, step: Step): Promise<string | undefined> {
+  if (step === 'Enter') await commandLine(visit).press('Enter');
+  else if (step === 'reload') await reload(visit);
+  else if (step === 'Undo' || step === 'Redo') {
+    await visit.page.getByRole('button', { name: step }).dispatchEvent('click');
+  } else if (step !== 'Download') await type(visit, LINES[step]);
+  else if ((await commandLine(visit).inputValue()) !== NO_FILES.line) {
+    return (await visit.saved('Download hw.html')).text;
+  }
+  return undefined;
+}
+
+const beforeDownload = fc.tuple(
+  fc.array(fc.constantFrom<Step>('plain', 'hard', 'larger', 'Enter', 'reload'), { maxLength: 3 }),
+  fc.array(fc.constantFrom<Step>('Undo', 'Undo', 'Redo', 'Enter'), { maxLength: 3 }),
+);
+const sequences = fc
+  .array(beforeDownload, { minLength: 2, maxLength: 4 })
+  .map((rounds): Step[] => [
+    'plain',
+    ...rounds.flatMap((it) => [...it.flat(), 'Download' as const]),
+  ]);
+
+const EXAMPLES: [Step[]][] = [
+  [['plain', 'hard', 'Undo', 'Enter', 'Download', 'reload']],
+  [['plain', 'Download', 'hard', 'Enter', 'larger', 'Enter', 'Undo', 'Undo', 'Undo', 'Undo']],
+  [['plain', 'Download', 'Undo', 'Undo', 'hard', 'Download']],
+];
+
+test('the document has the assignment of every worksheet that was downloaded', async () => {
+  const visit = await open(NO_FILES);
+  const holds = async (steps: Step[]) => {
+    await visit.page.evaluate((hash) => location.assign(hash), `#${formatSession(NO_FILES)}`);
+    await expect.poll(() => commandLine(visit).inputValue()).toBe(NO_FILES.line);
+    const downloaded: string[] = [];
+    for (const step of steps) {
+      const sheet = await perform(visit, step);
+      await finished(visit);
+      if (sheet !== undefined) downloaded.push(sheet);
+      if (downloaded.length === 0) continue;
+
+      const stored = await storedSheets(visit);
+      expect(downloaded.filter((text) => !stored.includes(text)).length, step).toBe(0);
+    }
+  };
+  const numRuns = EXAMPLES.length + draws(24);
+  await assertLaw([sequences], holds, { numRuns, examples: EXAMPLES, endOnFailure: true });
+});
+
+test('a result says that the assignment is saved only once it is', async () => {
+  const visit = await open(NO_FILES);
+  await type(visit, SHEET);
+  expect(await visit.text('.report')).toMatch(/^This is a preview/);
+
+  await visit.page.getByRole('button', { name: 'Download hw.html' }).press('Enter');
+  await visit.sees('Saved the assignment as hw.assignment.json');
+  expect(await visit.text(':focus')).toBe('Download hw.html');
+});
+
+test('a worksheet is withheld until its assignment may replace an edited one', async () => {
+  const visit = await open(NO_FILES);
+  await enter(visit, SHEET);
+  const edited = (await editorText(visit)).replace('"points": 1', '"points": 7');
+  await visit.page.locator('.cm-content').fill(edited);
+  await type(visit, LINES.hard);
+
+  await visit.click('Download hw.html');
+  await visit.sees('The key of hw.html needs hw.assignment.json');
+  expect((await storedFiles(visit))['hw.assignment.json']).toContain('"points": 7');
+
+  await visit.click('Replace your version of hw.assignment.json');
+  const { text } = await visit.saved('Download hw.html');
+  expect(await storedSheets(visit)).toContain(text);
+});
+
+test('if the browser stores nothing, the assignment has to be downloaded first', async () => {
+  const visit = await open(NO_FILES);
+  await visit.page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await enter(visit, SHEET);
+  await visit.click('Download hw.html');
+  await visit.sees('Save or download that first');
+  expect(await visit.text('.report')).toMatch(/^This is a preview/);
+
+  await visit.saved('Download hw.assignment.json');
+  expect((await visit.saved('Download hw.html')).name).toBe('hw.html');
+});
+
+test('opened files join an assignment, are graded as suggested, and go into no link', async () => {
+  const visit = await open(NO_FILES);
+  await enter(visit, SHEET);
+  const [suggested] = /grade .*/.exec(await visit.text('.report'))!;
+  const assignment = write('hw.json', await editorText(visit));
+  const { stdout: answer } = await sameview(`worksheet ${assignment} --solution --format form`);
+
+  await openFiles(visit, { 'ada.txt': answer });
+  await visit.sees(`To grade the submissions, run: ${suggested}`);
+  await openFiles(visit, { 'bob.chain': 'sameview/chain 1\n' });
+  await visit.sees('Added submissions/bob.chain');
+  await enter(visit, 'check submissions/bob.chain');
+  await visit.click('Copy URL');
+  await visit.sees('No link was copied. The command reads submissions/bob.chain');
+
+  await enter(visit, suggested);
+  expect(await visit.text('.report')).toMatch(/ada +answer1 +right/);
+});
+
+test('Open asks before it replaces an edited file', async () => {
+  const visit = await open({ line: 'view 01', files: { 'notes.dat': 'mine' } });
+  await openFiles(visit, { 'notes.dat': 'theirs' });
+  await visit.sees('Nothing was opened yet');
+  expect(await editorText(visit)).toBe('mine');
+
+  await visit.click('Replace your version of notes.dat');
+  await visit.sees('Replaced notes.dat.');
+  expect(await editorText(visit)).toBe('theirs');
+});
+
+test('a report below the board of another file names its own', async () => {
+  const chain = readFileSync('scenarios/slides/slides-n3-by-hand.chain', 'utf8');
+  const visit = await open({
+    line: 'check a.chain',
+    files: { 'a.chain': chain, 'b.chain': chain },
+  });
+  await finished(visit);
+  expect(await visit.count('.result .subject')).toBe(0);
+
+  await visit.page.getByLabel('File', { exact: true }).selectOption('b.chain');
+  expect(await visit.text('.result > :first-child')).toBe('Result for a.chain');
+});
+
+test('on a phone, a link without files opens on its result', async () => {
+  const visit = await open({ line: 'generate -n 3 -f 1', files: {} }, PHONE);
+  await visit.page.locator('.report').waitFor();
+  expect(await visit.page.locator('.questions').isVisible()).toBe(false);
+});
