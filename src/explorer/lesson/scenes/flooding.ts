@@ -107,9 +107,16 @@ export const enough: Puzzle = {
     'the same values, whatever the inputs. A chain would break this algorithm too, so no ' +
     'chain exists for f + 1 rounds.',
   model: { n: 4, f: 2, rounds: 3 },
-  whenForbidden: () => ({
-    done:
-      'Stopping that needs a third crash. Two crashes leave one round crash-free, and after it ' +
-      'everyone knows the same values. So three rounds are enough.',
-  }),
+  whenForbidden(play, move) {
+    // Only a 0 that stayed hidden for two rounds is news in round 3.
+    const stopsReveal = carriers(play).some(
+      ({ process, round }) => round === 3 && process === move.process,
+    );
+    if (!stopsReveal) return `Only two crashes are allowed. ${advice(play)}`;
+    return {
+      done:
+        'Stopping that needs a third crash. Two crashes leave one round crash-free, and after it ' +
+        'everyone knows the same values. So three rounds are enough.',
+    };
+  },
 };
