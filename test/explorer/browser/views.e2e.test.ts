@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
 import { sharedChromium } from './chromium.js';
 
@@ -58,6 +60,23 @@ test('saving the diagram exports the one in the open tab, or is disabled', async
   await visit.page.getByLabel('View', { exact: true }).selectOption('process');
   await visit.page.getByText('Download', { exact: true }).click({ force: true });
   expect(await visit.count('.tools .menu:not([open]) [aria-disabled=true]')).toBe(1);
+});
+
+test('"Who knows" is downloaded as it is shown, and the keyboard keeps its place', async () => {
+  const visit = await chromium.explore('-n 4 -f 2 #link=20&tab=who-knows');
+  await visit.page.getByText('Download', { exact: true }).focus();
+  const [file] = await Promise.all([
+    visit.page.waitForEvent('download'),
+    visit.press('Enter', 'Tab', 'Enter'),
+  ]);
+  const { text } = parseXml(readFileSync(await file.path(), 'utf8')).root!;
+
+  expect(text.match(/What if|In this link|Where it leaks: showing/g)).toEqual([
+    'What if',
+    'In this link',
+    'Where it leaks: showing',
+  ]);
+  expect(await visit.text(':focus')).toBe('Download');
 });
 
 describe('the glossary', () => {

@@ -27,8 +27,8 @@ export class WhoKnows implements Panel {
   readonly name = 'who-knows';
   readonly title = 'Who knows';
   readonly hasViewer = false;
-  readonly #hidden = new Spread();
-  readonly #leaking = new Spread();
+  readonly #hidden = new Spread('Where it stays hidden');
+  readonly #leaking = new Spread('Where it leaks');
   readonly #when = h('output');
   readonly #round: HTMLInputElement = h('input', {
     type: 'range',
@@ -62,8 +62,7 @@ export class WhoKnows implements Panel {
     const leak = leakOf(comparison);
     this.#shown = { ...link, leak };
     set(this.#leaking.element, 'hidden', leak === undefined);
-    // The extra round is the point of the comparison, so it must not be scrolled out of view.
-    this.#leaking.element.style.order = leak?.kind === 'longer' ? '-1' : '';
+    this.#leaking.element.style.order = this.#isLeakFirst ? '-1' : '';
     const { rounds } = (leak?.comparison ?? comparison).model;
     const changed = firstDifference(comparison);
     this.#last = Math.min(changed + 1, rounds);
@@ -73,10 +72,17 @@ export class WhoKnows implements Panel {
   }
 
   figure(): Figure {
-    const cells = [this.#hidden, this.#leaking].flatMap((it) =>
-      it.element.hidden ? [] : it.cell!,
-    );
-    return layOutPicture(picture(LEAD, LEAD, cells, this.#when.value));
+    const spreads = [this.#hidden, this.#leaking].filter(({ element }) => !element.hidden);
+    if (this.#isLeakFirst) spreads.reverse();
+    const cells = spreads.map(({ cell }) => cell!);
+    // A note about one diagram starts with its name, for which a whole title is too long.
+    const named = spreads.map(({ cell, name }) => ({ ...cell!, name }));
+    return layOutPicture({ ...picture(LEAD, LEAD, named, this.#when.value), cells });
+  }
+
+  /** The extra round is the point of the comparison, so it must not be scrolled out of view. */
+  get #isLeakFirst(): boolean {
+    return this.#shown?.leak?.kind === 'longer';
   }
 
   /** A difference spreads within one round, so nothing changes after the last step. */
@@ -111,6 +117,9 @@ class Spread {
   readonly #words = h('p', { 'aria-live': 'polite' });
   readonly element = h('div', { class: 'spread' }, this.#title, this.#figure.element, this.#words);
   cell: PictureCell | undefined;
+
+  /** `name` identifies the diagram in the notes of a download. */
+  constructor(readonly name: string) {}
 
   show(title: string, comparison: Comparison, asked: number, names: Names): void {
     const { model } = comparison;

@@ -43,7 +43,7 @@ export function menu<Entry>(
 
 /** A button that opens its entries, until Escape or a click elsewhere closes them. */
 export function popUp(title: string, tooltip: string, entries: Child): HTMLDetailsElement {
-  const close = (): void => set(it, 'open', false);
+  const close = (): void => closePopUp(it);
   const it = h(
     'details',
     { class: 'menu', onkeydown: onKeys({ Escape: close }) },
@@ -54,6 +54,12 @@ export function popUp(title: string, tooltip: string, entries: Child): HTMLDetai
     if (target instanceof Node && target.isConnected && !it.contains(target)) close();
   });
   return it;
+}
+
+/** Closes a pop-up. If one of its entries has the focus, its button gets it. */
+export function closePopUp(details: HTMLDetailsElement): void {
+  if (details.contains(document.activeElement)) details.querySelector('summary')?.focus();
+  details.open = false;
 }
 
 const NAMES: Readonly<Record<Theme, string>> = {

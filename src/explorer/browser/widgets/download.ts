@@ -2,7 +2,7 @@ import type { Figure } from '../../../draw/layout/figure.js';
 import { svg } from '../../../draw/render/svg.js';
 import { tikz } from '../../../draw/render/tikz.js';
 import { h, set } from '../dom.js';
-import { popUp, textButton } from './controls.js';
+import { closePopUp, popUp, textButton } from './controls.js';
 
 /** A figure and its file name, without the extension. */
 export interface Downloadable {
@@ -32,7 +32,7 @@ export class DownloadMenu {
   constructor(current?: () => Downloadable, title = 'Download') {
     const entries = Object.entries(FORMATS).map(([format, write]) =>
       textButton(format, () => {
-        this.element.open = false;
+        closePopUp(this.element);
         const file = this.#current?.();
         if (file) write(file.name, file.figure);
       }),
