@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { largest } from '../../law.js';
 import { sharedChromium, type Visit } from './chromium.js';
 
 const chromium = sharedChromium();
@@ -86,3 +87,56 @@ test('a presented lesson says that it saves nothing, and a tap ends it in any mo
   await exit.tap();
   expect(await isPresented(visit)).toBe(false);
 });
+
+/** How many pixels of the stop are below the visible part of its pane. */
+const hiddenHeight = (visit: Visit): Promise<number> =>
+  visit.page
+    .locator('main')
+    .evaluate((pane) => Math.round(pane.scrollHeight - pane.scrollTop - pane.clientHeight));
+
+const SIZES = ['-n 5 -f 3', '-n 6 -f 4', ...largest('-n 4 -f 2', '-n 6 -f 1', '-n 6 -f 3')];
+const SCREENS = [
+  { width: 1024, height: 768 },
+  { width: 1280, height: 720 },
+];
+
+test.each(SIZES.flatMap((size) => SCREENS.map((viewport) => [size, viewport] as const)))(
+  'every presented stop of %s fits a screen of %j',
+  async (size, viewport) => {
+    const visit = await chromium.explore(`${size} #proof&present`, { viewport });
+    const stops = Number(/\d+$/.exec(await visit.text('.place')));
+    for (let stop = 1; stop <= stops; stop++) {
+      expect(await visit.text('.place')).toBe(`${stop} of ${stops}`);
+      await expect.poll(() => hiddenHeight(visit), { message: `stop ${stop}` }).toBe(0);
+      await visit.press('PageDown');
+    }
+  },
+);
+
+test('PageDown shows the rest of a stop that cannot fit, before it leaves', async () => {
+  const viewport = { width: 1000, height: 360 };
+  const visit = await chromium.explore('-n 5 -f 3 #stop=contradiction&present', { viewport });
+  let hidden = await hiddenHeight(visit);
+  expect(hidden).toBeGreaterThan(100);
+
+  while ((await visit.text('.place')) === '12 of 14') {
+    hidden = await hiddenHeight(visit);
+    await visit.press('PageDown');
+  }
+  expect(hidden).toBe(0);
+});
+
+test.each(['PageDown', 'PageUp'])(
+  '%s closes the glossary, and ends a blank screen',
+  async (key) => {
+    const address = await chromium.write('explore -n 4 -f 2');
+    const visit = await chromium.visit(`${address}#lesson=witness&present`);
+    const shown = () =>
+      Promise.all(['.glossary', '.sentence'].map((part) => visit.page.locator(part).isVisible()));
+    await visit.press('b', 'g');
+    expect(await shown()).toEqual([true, false]);
+
+    await visit.press(key);
+    expect(await shown()).toEqual([false, true]);
+  },
+);

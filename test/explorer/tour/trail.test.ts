@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
 import { embeddedChain } from '../../../src/explorer/embedded-chain.js';
-import { findStop } from '../../../src/explorer/tour/find-stop.js';
+import { findStop, nearestStop } from '../../../src/explorer/tour/find-stop.js';
 import { type TourPlace, TourTrail } from '../../../src/explorer/tour/trail.js';
 import { generated, stopsOf } from './subjects.js';
 
@@ -42,8 +42,22 @@ test('Back skips the levels that a jump has skipped, and the parts that were lef
   expect(wayBack({ level: whole, stop }, ...opened)).toEqual([spanOf(outer), `stop ${stop}`]);
 });
 
-test('from a URL off the tour, Back goes up to the whole chain and never to a stop', () => {
-  expect(wayBack({ level: inner })).toEqual([spanOf(outer), spanOf(whole)]);
+test('from a URL off the tour, Back leads to the nearest stop', () => {
+  expect(wayBack({ level: inner })).toEqual([`stop ${nearestStop(tour, inner)}`]);
+});
+
+test('Back closes the opened steps of a long row one by one', () => {
+  const start = { level: whole, stop };
+  const trail = new TourTrail(tour);
+  for (const place of [start, { ...start, around: 1 }, { ...start, around: 2 }, { level: inner }]) {
+    trail.visit(place);
+  }
+
+  for (const around of [2, 1, undefined]) {
+    expect(trail.back).toEqual({ ...start, around });
+    trail.visit(trail.back!);
+  }
+  expect(trail.back?.stop).toBe(stop - 1);
 });
 
 test('on the tour, Back leads to the previous stop, and is disabled at the first', () => {

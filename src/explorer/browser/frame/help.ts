@@ -34,7 +34,7 @@ const LESSON_KEYS: readonly KeyRow[] = [
   ['PageUp', 'take back one PageDown (also ← when presenting)'],
   ['s u r', 'show a move, undo, restart the scene'],
   ['p', 'presentation mode, in which moves are not saved'],
-  ['b', 'hide or show the diagram'],
+  ['b', 'blank the screen until the next step'],
 ];
 
 const ON_EVERY_PAGE: readonly KeyRow[] = [

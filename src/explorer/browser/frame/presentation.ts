@@ -1,12 +1,15 @@
 import type { Clicker } from '../../clicker.js';
 import { set } from '../dom.js';
 import { isBrowserShortcut, listenTo } from '../keys.js';
+import { closeGlossary } from '../views/glossary-panel.js';
 import { button } from '../widgets/controls.js';
 import type { AddressBar } from './address-bar.js';
 
 /** A mode of the page that can be presented. */
 export interface Presentable {
   readonly clicker: Clicker;
+  /** Shows what is hidden in that direction. Returns true if the key needs to do nothing else. */
+  readonly reveal: (by: -1 | 1) => boolean;
   /** Called after the reader has started or ended the presentation. */
   readonly onToggle?: () => void;
 }
@@ -90,8 +93,11 @@ export class Presentation {
     if (!isPageKey || isBrowserShortcut(event)) return;
     event.preventDefault();
     document.querySelector<HTMLDialogElement>('dialog[open]')?.close();
+    closeGlossary();
 
-    if (event.key === 'PageDown') this.#shown.clicker.forward();
+    const isForward = event.key === 'PageDown';
+    if (this.#shown.reveal(isForward ? 1 : -1)) return;
+    if (isForward) this.#shown.clicker.forward();
     else this.#shown.clicker.back();
   }
 }

@@ -42,6 +42,8 @@ export interface ShownLink extends ShownStep {
   ) => ForcedDecision<string> | undefined;
   /** The process whose view is highlighted, if it is not the witness. */
   readonly process: number | undefined;
+  /** The step of a long row that the reader has opened. */
+  readonly around?: number | undefined;
 }
 
 /** The parts of the page that a panel can access. */
@@ -55,7 +57,7 @@ export interface ChainContext {
 }
 
 /** The selected level, the process whose view is shown, the panel, and the stop of the tour. */
-export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab'> {
+export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab' | 'around'> {
   readonly level: ProofLevel;
   readonly stop?: number | undefined;
 }

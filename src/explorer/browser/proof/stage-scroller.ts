@@ -57,6 +57,11 @@ export class StageScroller {
     return Object.fromEntries(actions);
   }
 
+  /** Scrolls by a page. Returns false if nothing is hidden in that direction. */
+  scrollPage(direction: -1 | 1): boolean {
+    return this.#scroll([direction, 'page']);
+  }
+
   /** Returns false if nothing is hidden in that direction. */
   #scroll([direction, unit]: Scroll): boolean {
     const hidden = direction < 0 ? this.#scrolled.scrollTop : this.#hiddenBelow;

@@ -28,10 +28,10 @@ export class TourControls {
     this.#trail = new TourTrail(tour);
   }
 
-  show({ stop, level }: ChainPosition): void {
+  show({ stop, level, around }: ChainPosition): void {
     const { tour } = this;
     const trail = this.#trail;
-    trail.visit({ stop, level });
+    trail.visit({ stop, level, around });
     set(this.#back, 'aria-disabled', String(trail.back === undefined));
     set(this.#next, 'aria-disabled', String(trail.next === undefined));
     const detour = trail.hasVisitedStop ? 'from ' : 'near ';

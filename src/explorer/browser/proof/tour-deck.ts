@@ -1,10 +1,10 @@
-import type { ProofLevel } from '../../../proof/levels/level.js';
 import type { Deck } from '../../clicker.js';
+import { isSamePlace } from '../../tour/trail.js';
 import type { ChainContext, ChainPosition } from './panel.js';
 import type { TourControls } from './tour-controls.js';
 
 /** A stop or a level. The view and the process are left out, because a step keeps them. */
-interface TourPlace extends Pick<ChainPosition, 'level' | 'stop'> {
+interface TourPlace extends Pick<ChainPosition, 'level' | 'stop' | 'around'> {
   /** Makes Back and Next lead where they led from this place. */
   readonly restoreControls: () => void;
 }
@@ -17,21 +17,14 @@ export function tourDeck(
 ): Deck<TourPlace> {
   return {
     place() {
-      const { level, stop } = position();
-      return { level, stop, restoreControls: controls.bookmark() };
+      const { level, stop, around } = position();
+      return { level, stop, around, restoreControls: controls.bookmark() };
     },
     step: (by) => controls.move(by),
-    show({ level, stop, restoreControls }) {
+    show({ restoreControls, ...place }) {
       restoreControls();
-      page.go({ level, stop }, 'write');
+      page.go(place, 'write');
     },
-    isSame: (first, second) => first.stop === second.stop && isSameLevel(first.level, second.level),
+    isSame: isSamePlace,
   };
-}
-
-/** Levels are rebuilt on demand, so they are compared by their place in the chain. */
-function isSameLevel(first: ProofLevel, second: ProofLevel): boolean {
-  return (
-    first.from === second.from && first.to === second.to && first.path.length === second.path.length
-  );
 }

@@ -55,6 +55,7 @@ class GlossaryPanel {
 
   /** Closes the glossary and restores the previous focus. */
   close(): void {
+    if (this.#element.hidden) return;
     this.#element.hidden = true;
     if (this.#opener instanceof HTMLElement) this.#opener.focus();
   }
@@ -64,6 +65,10 @@ const thePanel = once(() => new GlossaryPanel());
 
 export function toggleGlossary(): void {
   thePanel().toggle();
+}
+
+export function closeGlossary(): void {
+  thePanel().close();
 }
 
 const theExplainer = once(() => new Explainer(groups.flatMap(termsOf)));
