@@ -259,7 +259,9 @@ test('the board of a finished chain shows a syntax error, and no contradiction',
 
 test('the editor neither lists nor follows a document that the playground has marked', async () => {
   const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
-  await visit.page.locator('.cm-content').fill('# mine');
+  await visit.page.locator('.cm-content').press('Control+End');
+  await visit.page.keyboard.insertText('# mine');
+  const mine = await editorText(visit);
 
   // This is what the page sees if the playground saves the document in another window.
   await visit.page.evaluate(() => {
@@ -271,6 +273,6 @@ test('the editor neither lists nor follows a document that the playground has ma
     dispatchEvent(new Event('storage'));
   });
   await expect.poll(() => visit.count('button:text("Delete"):visible')).toBe(0);
-  expect(await editorText(visit)).toBe('# mine');
+  expect(await editorText(visit)).toBe(mine);
   expect(await visit.page.getByLabel('Documents').isVisible()).toBe(false);
 });
