@@ -2,11 +2,10 @@ import { drawFigure } from './draw/draw-figure.js';
 import { DRAW_OPTIONS } from './draw/option-table.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
-import { pathArgument } from './framework/declare/option.js';
+import { pathArgument, withTable } from './framework/declare/option.js';
 import { OWN_FACTS } from './framework/declare/result.js';
 import { askingQuestion } from './options/problem.js';
 import { WATCH } from './options/specs/watch.js';
-import { withTable } from './options/with-options.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Draw your proof for a LaTeX document', 'draw mine.chain -o proof.tex'],

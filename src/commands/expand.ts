@@ -11,23 +11,17 @@ import { type DescribedChain, describedChain } from './chain/described-chain.js'
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
-import { pathArgument, withTraits } from './framework/declare/option.js';
+import { pathArgument, withTable } from './framework/declare/option.js';
+import type { OptionTable } from './framework/declare/option-spec.js';
 import { DIAGNOSTICS, OWN_FACTS, selected } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import type { ModelOptions, OrByzantine } from './model/model-of.js';
 import type { QuestionOptions } from './model/question.js';
-import { type ExecutionOptions, withExecutions } from './options/chain.js';
-import {
-  failuresOrByzantineOption,
-  faultyOption,
-  processesOption,
-  roundsOption,
-  valuesOption,
-} from './options/model.js';
-import { firstOption } from './options/naming.js';
-import { formatOption, outputOption } from './options/output.js';
-import { withQuestion } from './options/problem.js';
-import { formatOf } from './options/specs/output.js';
+import { EXCERPT_OPTIONS, type ExecutionOptions } from './options/chain.js';
+import { askingQuestion } from './options/problem.js';
+import { FIRST, failuresOrByzantine, SIZE_OPTIONS, VALUES } from './options/specs/model.js';
+import { formatOf, formatsAmong, OUTPUT } from './options/specs/output.js';
+import { PROBLEM_OPTIONS } from './options/specs/problem.js';
 import { isQuoted } from './proof/chain-argument.js';
 import { findProof } from './proof/find-proof.js';
 
@@ -47,6 +41,19 @@ const HELP = `
 To get a proof to try: sameview generate -n 3 -f 1 --format proof -o textbook.proof
 `;
 
+const OPTIONS = {
+  n: SIZE_OPTIONS.n,
+  f: SIZE_OPTIONS.f,
+  rounds: SIZE_OPTIONS.rounds,
+  failures: failuresOrByzantine(),
+  values: VALUES,
+  first: { ...FIRST, notFor: [] },
+  ...PROBLEM_OPTIONS,
+  ...EXCERPT_OPTIONS,
+  format: formatsAmong(FORMATS),
+  output: OUTPUT,
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -55,16 +62,8 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .addArgument(
       pathArgument('[file]', 'proof or chain file, or a chain in quotes (default: standard input)'),
-    )
-    .addOption(processesOption())
-    .addOption(faultyOption())
-    .addOption(roundsOption())
-    .addOption(failuresOrByzantineOption())
-    .addOption(valuesOption())
-    .addOption(withTraits(firstOption(), { notFor: [] }));
-  withExecutions(withQuestion(baseCommand))
-    .addOption(formatOption(FORMATS))
-    .addOption(outputOption())
+    );
+  askingQuestion(withTable(baseCommand, OPTIONS))
     .addHelpText('after', HELP)
     .action(toAction(OWN_FACTS, (file, options) => expandFile(context, file, options)));
 };

@@ -1,5 +1,6 @@
 import { FIGURE_FORMATS } from '../draw/output/formats.js';
 import type { Model } from '../kernel/model/model.js';
+import { FAILURES } from '../model/failures/failure-kinds.js';
 import { isBinaryCrashModel } from '../model/variant.js';
 import type { Answer } from '../report/answer.js';
 import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';
@@ -19,18 +20,24 @@ import { usageError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { onFigure } from './framework/declare/ignored-options.js';
-import { option } from './framework/declare/option.js';
+import { withTable } from './framework/declare/option.js';
+import { type OptionTable, oneOf } from './framework/declare/option-spec.js';
 import { reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { performWithinLimit } from './framework/host/perform.js';
 import { type AlgorithmModelOptions, algorithmModelOf, modelArguments } from './model/model-of.js';
 import { type FigureNameOptions, figureNames } from './options/figure-names.js';
-import { withModel } from './options/model.js';
-import { firstOption } from './options/naming.js';
+import { implyingProcesses } from './options/model.js';
 import { parseWholeNumber } from './options/number.js';
-import { jsonOption } from './options/output.js';
-import { withPicture } from './options/picture.js';
-import { formatOf } from './options/specs/output.js';
+import { pictureOptions } from './options/picture.js';
+import {
+  FIRST,
+  failuresAmong,
+  REQUIRED_SIZE,
+  SIZE_OPTIONS,
+  VALUES,
+} from './options/specs/model.js';
+import { formatOf, JSON_OUTPUT } from './options/specs/output.js';
 
 /** The formats of `--export`. */
 const EXPORTS = ['dot', 'graphml', 'csv', 'dimacs', 'algorithm'] as const;
@@ -83,50 +90,63 @@ const RESULT = reportFields(
   'eccentricity',
 );
 
+const OPTIONS = {
+  ...REQUIRED_SIZE,
+  rounds: SIZE_OPTIONS.rounds,
+  failures: failuresAmong([...FAILURES, 'clean-crash']),
+  values: VALUES,
+  symmetry: {
+    flags: '--symmetry',
+    description: 'search executions up to process renaming (default where supported)',
+    group: 'search',
+    whyIgnored: onFigure,
+  },
+  noSymmetry: {
+    flags: '--no-symmetry',
+    description: 'search every execution',
+    group: 'search',
+    field: 'symmetry',
+  },
+  eccentricity: {
+    flags: '--eccentricity',
+    description: 'also find the distance from α^0 to the farthest execution',
+    group: 'search',
+    whyIgnored: onFigure,
+  },
+  why: {
+    flags: '--why',
+    description: 'also print the corollaries and the size of the search',
+    group: 'output',
+    whyIgnored: (use) => (use.options['export'] ? 'with --export' : onFigure(use)),
+  },
+  limit: {
+    flags: '--limit <states>',
+    description:
+      `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
+      'with --export)',
+    group: 'search',
+    whyIgnored: onFigure,
+    parse: parseWholeNumber,
+  },
+  export: {
+    flags: '--export <format>',
+    description: 'export the graph, a SAT problem or an algorithm instead of the statistics',
+    group: 'output',
+    common: true,
+    ...oneOf(EXPORTS),
+  },
+  first: FIRST,
+  json: JSON_OUTPUT,
+  ...pictureOptions(FORMATS),
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
-  const baseCommand = withModel(withExamples(command, EXAMPLES))
-    .description(
-      'Counts the executions, facets and components of the similarity graph, and finds the ' +
-        'length of a shortest chain from α^0 to α^n. A facet groups the executions in which ' +
-        'the correct processes have the same views.',
-    )
-    .addOption(
-      option('--symmetry', 'search executions up to process renaming (default where supported)', {
-        group: 'search',
-        whyIgnored: onFigure,
-      }),
-    )
-    .addOption(option('--no-symmetry', 'search every execution', { group: 'search' }))
-    .addOption(
-      option('--eccentricity', 'also find the distance from α^0 to the farthest execution', {
-        group: 'search',
-        whyIgnored: onFigure,
-      }),
-    )
-    .addOption(
-      option('--why', 'also print the corollaries and the size of the search', {
-        group: 'output',
-        whyIgnored: (use) => (use.options['export'] ? 'with --export' : onFigure(use)),
-      }),
-    )
-    .addOption(
-      option(
-        '--limit <states>',
-        `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
-          'with --export)',
-        { group: 'search', whyIgnored: onFigure },
-      ).argParser(parseWholeNumber),
-    )
-    .addOption(
-      option(
-        '--export <format>',
-        'export the graph, a SAT problem or an algorithm instead of the statistics',
-        { group: 'output', common: true },
-      ).choices(EXPORTS),
-    )
-    .addOption(firstOption())
-    .addOption(jsonOption());
-  withPicture(baseCommand, FORMATS)
+  const baseCommand = withExamples(command, EXAMPLES).description(
+    'Counts the executions, facets and components of the similarity graph, and finds the ' +
+      'length of a shortest chain from α^0 to α^n. A facet groups the executions in which ' +
+      'the correct processes have the same views.',
+  );
+  implyingProcesses(withTable(baseCommand, OPTIONS))
     .addHelpText('after', HELP)
     .action(
       toAction(RESULT, async (options) => {

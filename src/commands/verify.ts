@@ -1,9 +1,8 @@
 import { CHECK_RESULT } from './check/result.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
-import { pathArgument } from './framework/declare/option.js';
+import { pathArgument, withTable } from './framework/declare/option.js';
 import { askingQuestion } from './options/problem.js';
-import { withTable } from './options/with-options.js';
 import { VERIFY_OPTIONS } from './verify/option-table.js';
 import { verifyProofs } from './verify/verify-proofs.js';
 

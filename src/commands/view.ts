@@ -10,16 +10,16 @@ import { jsonChunks } from '../support/text/json-chunks.js';
 import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
-import { option, pathArgument } from './framework/declare/option.js';
+import { pathArgument, withTable } from './framework/declare/option.js';
+import type { OptionTable } from './framework/declare/option-spec.js';
 import { type ResultOf, reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { exists } from './framework/host/files.js';
 import { perform } from './framework/host/perform.js';
 import { type InspectOptions, inspectedExecutions, processIn } from './inspect/executions.js';
-import { withExecutionModel } from './options/model.js';
-import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
-import { jsonOption } from './options/output.js';
+import { EXECUTION_MODEL_OPTIONS, FIRST } from './options/specs/model.js';
+import { JSON_OUTPUT } from './options/specs/output.js';
 import { withoutProcess } from './options/view-suffix.js';
 
 const HELP = `
@@ -47,6 +47,18 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Show the views in an execution with omissions', "view '0110 p0!1-p3 p2?1-p1'"],
 ];
 
+const OPTIONS = {
+  ...EXECUTION_MODEL_OPTIONS,
+  process: {
+    flags: '-p, --process <process>',
+    description: 'show only this process, such as p2',
+    group: 'output',
+    parse: processNumber,
+  },
+  first: FIRST,
+  json: JSON_OUTPUT,
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -60,14 +72,7 @@ export const declare: Declare = (command, context, toAction) => {
       ),
     )
     .argument('[name]', 'a process such as p0, or after a file, a name that it defines');
-  withExecutionModel(baseCommand)
-    .addOption(
-      option('-p, --process <process>', 'show only this process, such as p2', {
-        group: 'output',
-      }).argParser(processNumber),
-    )
-    .addOption(firstOption())
-    .addOption(jsonOption())
+  withTable(baseCommand, OPTIONS)
     .addHelpText('after', HELP)
     .action(toAction(RESULT, (argument, name, options) => view(context, argument, name, options)));
 };

@@ -1,6 +1,7 @@
 import { type Command, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { Declare } from '../../commands/framework/declare/declaration.js';
-import { option, traitsOf } from '../../commands/framework/declare/option.js';
+import { traitsOf, withTable } from '../../commands/framework/declare/option.js';
+import type { OptionSpec, OptionTable } from '../../commands/framework/declare/option-spec.js';
 import { type CommandHost, needsShell } from '../../commands/framework/host/host.js';
 import { commandNamed, OPTION_ALIASES } from '../../support/input/command-aliases.js';
 import { COMMANDS } from './command-list.js';
@@ -64,42 +65,56 @@ export function withDescendants(command: CommandUnknownOpts): readonly CommandUn
   return [command, ...command.commands.flatMap(withDescendants)];
 }
 
-const STRICT_CHECK = 'forbid lenient syntax, and gaps even in a chain in quotes';
-
-/** Adds the options that follow from a command's own. No command has to handle them itself. */
-function addSharedOptions(command: Command): void {
-  const writesFile = command.options.some((declared) => traitsOf(declared).path === 'output');
-  if (writesFile) {
-    command.addOption(forceOption(command.name()));
-  }
-
-  const readsFile = command.registeredArguments.some((it) => traitsOf(it).path === 'input');
-  if (readsFile) {
-    const description = command.name() === 'check' ? STRICT_CHECK : 'disable lenient parsing';
-    command.addOption(option('--strict', description, { group: 'input' }));
-  }
-
-  const json = option('--json', 'short for --reporter json', {
+/** The options that follow from a command's own. No command has to handle them itself. */
+const SHARED_OPTIONS = {
+  force: {
+    flags: '--force',
+    description: 'allow overwriting an input file or a read-only file',
     group: 'output',
+  },
+  strict: { flags: '--strict', description: 'disable lenient parsing', group: 'input' },
+  json: {
+    flags: '--json',
+    description: 'short for --reporter json',
+    group: 'output',
+    implies: { reporter: 'json' },
     whyIgnored: ({ options: { reporter } }) =>
       reporter === 'json' || reporter === 'human' ? undefined : `with --reporter ${reporter}`,
-  });
-  const verbose = option('-v, --verbose', 'same as --why', { group: 'output' });
-  addAlias(command, '--reporter', json, 'json');
-  addAlias(command, '--why', verbose, true);
+  },
+  verbose: {
+    flags: '-v, --verbose',
+    description: 'same as --why',
+    group: 'output',
+    implies: { why: true },
+  },
+} as const satisfies OptionTable;
 
+const { force, strict } = SHARED_OPTIONS;
+
+/** The commands in which a shared option means something else. */
+const SHARED_IN: Readonly<Record<string, OptionTable>> = {
+  check: {
+    force: {
+      ...force,
+      description: 'let --fix or --result overwrite a read-only file, or --result an input file',
+      group: 'input',
+    },
+    strict: { ...strict, description: 'forbid lenient syntax, and gaps even in a chain in quotes' },
+  },
+  new: { force: { ...force, description: 'allow overwriting an existing file' } },
+};
+
+function addSharedOptions(command: Command): void {
+  const shared = { ...SHARED_OPTIONS, ...SHARED_IN[command.name()] };
+  const writesFile = command.options.some((declared) => traitsOf(declared).path === 'output');
+  const readsFile = command.registeredArguments.some((it) => traitsOf(it).path === 'input');
+  if (writesFile) withTable(command, { force: shared.force });
+  if (readsFile) withTable(command, { strict: shared.strict });
+
+  addAlias(command, '--reporter', shared.json);
+  addAlias(command, '--why', shared.verbose);
   groupOptions(command);
   addHiddenAliases(command);
-}
-
-function forceOption(commandName: string): Option {
-  if (commandName === 'check') {
-    const description =
-      'let --fix or --result overwrite a read-only file, or --result an input file';
-    return option('--force', description, { group: 'input' });
-  }
-  const target = commandName === 'new' ? 'an existing file' : 'an input file or a read-only file';
-  return option('--force', `allow overwriting ${target}`, { group: 'output' });
 }
 
 /** Adds options such as `--n`, which parse and store their value as the original does. */
@@ -116,13 +131,13 @@ function addHiddenAliases(command: Command): void {
   }
 }
 
-/** If a command has the option `long`, adds one that sets it to `value`, with its conflicts. */
-function addAlias(command: Command, long: string, alias: Option, value: unknown): void {
+/** If a command has the option `long`, adds its alias, with the same conflicts. */
+function addAlias(command: Command, long: string, alias: OptionSpec): void {
   const original = command.options.find((it) => it.long === long);
   if (original === undefined) {
     return;
   }
   // Commander's types omit this field.
   const { conflictsWith } = original as unknown as { readonly conflictsWith: string[] };
-  command.addOption(alias.implies({ [original.attributeName()]: value }).conflicts(conflictsWith));
+  withTable(command, { alias: { ...alias, conflicts: conflictsWith } });
 }

@@ -1,5 +1,4 @@
-import type { Command, OptionValues } from '@commander-js/extra-typings';
-import { option } from '../framework/declare/option.js';
+import type { OptionTable } from '../framework/declare/option-spec.js';
 import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';
 import { parseBigInt } from './number.js';
 
@@ -10,28 +9,32 @@ export interface ExecutionOptions {
   readonly names?: boolean | undefined;
 }
 
-/** Adds the options that choose some executions of a chain, and whether they have names. */
-export function withExecutions<A extends unknown[], O extends OptionValues, G extends OptionValues>(
-  command: Command<A, O, G>,
-) {
-  return command
-    .addOption(
-      option('--from <index>', 'start at this execution (0 is the first)', {
-        group: 'chain',
-        notFor: ALWAYS_WHOLE,
-      }).argParser(parseBigInt),
-    )
-    .addOption(
-      option('--count <executions>', 'number of executions to write (default: all)', {
-        group: 'chain',
-        notFor: ALWAYS_WHOLE,
-      }).argParser(parseBigInt),
-    )
-    .addOption(
-      option('--names', 'name every execution (default, except for ndjson)', {
-        group: 'chain',
-        notFor: ['simplices', 'windows'],
-      }),
-    )
-    .addOption(option('--no-names', 'omit execution names', { group: 'chain' }));
-}
+/** The options that choose some executions of a chain, and whether they have names. */
+export const EXCERPT_OPTIONS = {
+  from: {
+    flags: '--from <index>',
+    description: 'start at this execution (0 is the first)',
+    group: 'chain',
+    notFor: ALWAYS_WHOLE,
+    parse: parseBigInt,
+  },
+  count: {
+    flags: '--count <executions>',
+    description: 'number of executions to write (default: all)',
+    group: 'chain',
+    notFor: ALWAYS_WHOLE,
+    parse: parseBigInt,
+  },
+  names: {
+    flags: '--names',
+    description: 'name every execution (default, except for ndjson)',
+    group: 'chain',
+    notFor: ['simplices', 'windows'],
+  },
+  noNames: {
+    flags: '--no-names',
+    description: 'omit execution names',
+    group: 'chain',
+    field: 'names',
+  },
+} as const satisfies OptionTable;

@@ -18,6 +18,12 @@ export function processCount(text: string): number {
   return parseWholeNumber(text);
 }
 
+/** A whole number, 1 or more. */
+export function positiveCount(text: string): number {
+  if (/^(?:-\d+|0+)$/.test(text)) throw new InvalidValue('It must be at least 1.');
+  return parseWholeNumber(text);
+}
+
 /** A process number, with or without the "p". */
 export function processNumber(text: string): number {
   const [, number] = /^p?(\d{1,4})$/.exec(text) ?? [];

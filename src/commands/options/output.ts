@@ -3,34 +3,8 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../../support/text/escape.js';
 import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
-import { option, optionFrom } from '../framework/declare/option.js';
 import type { Context } from '../framework/host/context.js';
-import {
-  EXTENSIONS,
-  type Formats,
-  formatByExtension,
-  formatOf,
-  formatsAmong,
-  OUTPUT,
-  selects,
-} from './specs/output.js';
-import { REPORTER } from './specs/reporter.js';
-
-export function outputOption() {
-  return optionFrom(OUTPUT);
-}
-
-export function reporterOption() {
-  return optionFrom(REPORTER);
-}
-
-export function jsonOption() {
-  return option('--json', 'print the result as JSON', { group: 'output' });
-}
-
-export function formatOption<const F extends string>(formats: Formats<F>) {
-  return optionFrom(formatsAmong(formats));
-}
+import { EXTENSIONS, formatByExtension, formatOf, selects } from './specs/output.js';
 
 /** Like `formatOf`, using the formats that a command declares, or text if it declares none. */
 export function formatIn(

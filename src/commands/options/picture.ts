@@ -1,14 +1,9 @@
-import type { Command, Option, OptionValues } from '@commander-js/extra-typings';
 import type { PictureOptions } from '../../draw/model/picture.js';
 import type { PictureWidth } from '../../draw/output/width.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { option, optionFrom } from '../framework/declare/option.js';
-import type { OptionSpec } from '../framework/declare/option-spec.js';
 import type { NamingOptions } from './figure-names.js';
-import { valueNamesOption } from './naming.js';
-import { formatOption, outputOption } from './output.js';
 import { DIAGRAM_OPTIONS, STYLE_OPTIONS } from './specs/diagram.js';
-import { withOptions } from './with-options.js';
+import { type Formats, formatsAmong, OPTIONAL_OUTPUT, OUTPUT } from './specs/output.js';
 
 /** The title, size, theme and naming options that all drawing commands share. */
 export interface PictureSize extends NamingOptions {
@@ -21,31 +16,9 @@ export interface PictureSize extends NamingOptions {
   readonly scale?: number | undefined;
 }
 
-/** The parsed diagram options of a command that writes one of these formats. */
-type PictureOutput<F extends string> = PictureSize & {
-  readonly format?: F;
-  readonly output: string;
-};
-
-/**
- * Adds the diagram options to a command that writes these formats (the first is the default).
- * The return type is explicit because the compiler takes minutes to infer it.
- */
-export function withPicture<
-  A extends unknown[],
-  O extends OptionValues,
-  G extends OptionValues,
-  const F extends string,
->(
-  command: Command<A, O, G>,
-  formats: readonly [F, ...F[]],
-  valueNames = valueNamesOption(),
-): Command<A, O & PictureOutput<F>, G> {
-  return withOptions(command, [
-    formatOption(formats) as Option,
-    ...diagramOptions(valueNames),
-    outputOption() as Option,
-  ]);
+/** The options of a command that writes a diagram in these formats (the first is the default). */
+export function pictureOptions<const F extends string>(formats: Formats<F>) {
+  return { format: formatsAmong(formats), ...DIAGRAM_OPTIONS, output: OUTPUT } as const;
 }
 
 /** The parsed options of a command that draws an algorithm's execution only if asked to. */
@@ -54,24 +27,17 @@ export interface OptionalPicture<F extends string = string> extends PictureSize,
   readonly output?: string | undefined;
 }
 
-/** Like `withPicture` plus `ExecutionStyle`, for a command whose main output is a verdict. */
-export function withOptionalPicture<
-  A extends unknown[],
-  O extends OptionValues,
-  G extends OptionValues,
-  const F extends string,
->(
-  command: Command<A, O, G>,
-  formats: readonly [F, ...F[]],
+/** Like `pictureOptions` with `ExecutionStyle`, for a command whose main output is a verdict. */
+export function optionalPictureOptions<const F extends string>(
+  formats: Formats<F>,
   description: string,
-  valueNames = valueNamesOption(),
-): Command<A, O & OptionalPicture<F>, G> {
-  return withOptions(command, [
-    formatOption(formats) as Option,
-    ...diagramOptions(valueNames),
-    ...styleOptions(),
-    option('-o, --output <file>', description, { group: 'output', common: true, path: 'output' }),
-  ]);
+) {
+  return {
+    format: formatsAmong(formats),
+    ...DIAGRAM_OPTIONS,
+    ...STYLE_OPTIONS,
+    output: { ...OPTIONAL_OUTPUT, description },
+  } as const;
 }
 
 /** What to show of an execution with rounds. */
@@ -79,17 +45,3 @@ export type ExecutionStyle = Pick<
   PictureOptions,
   'highlight' | 'lost' | 'messages' | 'labels' | 'marks'
 >;
-
-function diagramOptions(valueNames = valueNamesOption()): readonly Option[] {
-  return Object.values<OptionSpec>(DIAGRAM_OPTIONS).map(
-    (it) => (it === DIAGRAM_OPTIONS.valueNames ? valueNames : optionFrom(it)) as Option,
-  );
-}
-
-function styleOptions(): readonly Option[] {
-  return Object.values<OptionSpec>(STYLE_OPTIONS).map((it) => optionFrom(it) as Option);
-}
-
-export function themeOption() {
-  return optionFrom(DIAGRAM_OPTIONS.theme);
-}

@@ -1,11 +1,11 @@
-import { option } from '../framework/declare/option.js';
 import { parseWholeNumber } from './number.js';
 
-export function seedOption(description = 'seed for reproducible results (default: random)') {
-  return option('--seed <number>', description, { group: 'simulation' }).argParser(
-    parseWholeNumber,
-  );
-}
+export const SEED = {
+  flags: '--seed <number>',
+  description: 'seed for reproducible results (default: random)',
+  group: 'simulation',
+  parse: parseWholeNumber,
+} as const;
 
 /** A random seed, for when `--seed` is not given. */
 export function randomSeed(): number {

@@ -3,12 +3,13 @@
 export type { AlgorithmPageOptions } from './commands/explore/options.js';
 export { algorithmCompletions } from './commands/name-clash.js';
 export {
-  coinOption,
-  referenceOf,
-  withLanguages,
-  withLimits,
-  withProblem,
-} from './commands/options.js';
+  ALGORITHM_PROBLEM_OPTIONS,
+  coinSpec,
+  DECISION_NAMES,
+  LANGUAGE_OPTIONS,
+  LIMIT_OPTIONS,
+} from './commands/option-table.js';
+export { referenceOf } from './commands/options.js';
 export { commandOf } from './isolation/load/modules.js';
 
 export const loadAlgorithmPage = () => import('./commands/explore/algorithm-page.js');

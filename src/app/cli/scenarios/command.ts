@@ -2,14 +2,14 @@ import { Argument } from '@commander-js/extra-typings';
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { NO_RESULT } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import type { Stream } from '../../../commands/framework/host/host.js';
 import { withCompletions } from '../../../commands/options/completions.js';
 import { numberBetween } from '../../../commands/options/number.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import type { Reporter } from '../../../commands/options/specs/reporter.js';
+import { REPORTER, type Reporter } from '../../../commands/options/specs/reporter.js';
 import type { Answer } from '../../../report/answer.js';
 import { MANIFEST } from '../../../scenario/format/file-names.js';
 import { SCENARIO_GROUPS } from '../../../scenario/groups.js';
@@ -40,10 +40,65 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Replay one bundled scenario', 'scenarios drawn-omission'],
 ];
 
+const OPTIONS = {
+  timeout: {
+    flags: '--timeout <seconds>',
+    description: 'time limit per scenario',
+    group: 'other',
+    parse: numberBetween(1, 86_400),
+    default: DEFAULT_TIMEOUT,
+  },
+  trust: {
+    flags: '--trust',
+    description:
+      'allow scenarios to run code other than the bundled algorithms and to write files ' +
+      'in their folders, and --update to redraw figures',
+    group: 'other',
+  },
+  update: {
+    flags: '--update',
+    description:
+      'record the changed results in JSON scenarios, but never in the comments of a proof',
+    group: 'other',
+    common: true,
+  },
+  list: {
+    flags: '--list',
+    description: 'show the titles without running anything',
+    group: 'output',
+    common: true,
+    conflicts: ['update'],
+  },
+  strict: {
+    flags: '--strict',
+    description: 'fail on any warning, and then update nothing (default)',
+    group: 'other',
+  },
+  noStrict: {
+    flags: '--no-strict',
+    description: 'only show warnings',
+    group: 'other',
+    common: true,
+    field: 'strict',
+  },
+  forbidUnchecked: {
+    flags: '--forbid-unchecked',
+    description: 'check every proof and expectation, or fail (default)',
+    group: 'other',
+  },
+  noForbidUnchecked: {
+    flags: '--no-forbid-unchecked',
+    description: 'only list what no scenario checks',
+    group: 'other',
+    field: 'forbidUnchecked',
+  },
+  reporter: REPORTER,
+} as const satisfies OptionTable;
+
 export const declareScenarios =
   (io: Io, stdout: Stream): Declare =>
   (command, context, toAction) => {
-    withExamples(command, EXAMPLES)
+    withTable(withExamples(command, EXAMPLES), OPTIONS)
       .description(
         'Replays scenarios and checks their results. A scenario is a .chain or .proof file ' +
           'that starts with a comment such as "# expect: accepted", or a JSON file with a ' +
@@ -60,47 +115,6 @@ export const declareScenarios =
           () => [...SCENARIO_GROUPS, ...bundledScenarios()].map(({ name }) => name),
         ),
       )
-      .addOption(
-        option('--timeout <seconds>', 'time limit per scenario', { group: 'other' })
-          .argParser(numberBetween(1, 86_400))
-          .default(DEFAULT_TIMEOUT),
-      )
-      .addOption(
-        option(
-          '--trust',
-          'allow scenarios to run code other than the bundled algorithms and to write files ' +
-            'in their folders, and --update to redraw figures',
-          { group: 'other' },
-        ),
-      )
-      .addOption(
-        option(
-          '--update',
-          'record the changed results in JSON scenarios, but never in the comments of a proof',
-          { group: 'other', common: true },
-        ),
-      )
-      .addOption(
-        option('--list', 'show the titles without running anything', {
-          group: 'output',
-          common: true,
-        }).conflicts('update'),
-      )
-      .addOption(
-        option('--strict', 'fail on any warning, and then update nothing (default)', {
-          group: 'other',
-        }),
-      )
-      .addOption(option('--no-strict', 'only show warnings', { group: 'other', common: true }))
-      .addOption(
-        option('--forbid-unchecked', 'check every proof and expectation, or fail (default)', {
-          group: 'other',
-        }),
-      )
-      .addOption(
-        option('--no-forbid-unchecked', 'only list what no scenario checks', { group: 'other' }),
-      )
-      .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(
         toAction(NO_RESULT, (paths, options) =>

@@ -1,28 +1,28 @@
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionSpec, OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { OWN_FACTS } from '../../../commands/framework/declare/result.js';
-import { withCompletions } from '../../../commands/options/completions.js';
-import {
-  algorithmFailuresOption,
-  faultyOption,
-  processesOption,
-  roundsOption,
-} from '../../../commands/options/model.js';
-import { decisionNamesOption } from '../../../commands/options/naming.js';
 import { numberBetween } from '../../../commands/options/number.js';
-import { outputOption } from '../../../commands/options/output.js';
-import { strategyOption } from '../../../commands/options/strategy.js';
+import { askingQuestion } from '../../../commands/options/problem.js';
 import {
+  algorithmFailures,
+  SIZE_OPTIONS,
+  strategies,
+} from '../../../commands/options/specs/model.js';
+import { OUTPUT } from '../../../commands/options/specs/output.js';
+import { PROBLEM_OPTIONS, validityWithDefault } from '../../../commands/options/specs/problem.js';
+import {
+  ALGORITHM_PROBLEM_OPTIONS,
   algorithmCompletions,
-  coinOption,
+  coinSpec,
+  DECISION_NAMES,
+  LANGUAGE_OPTIONS,
+  LIMIT_OPTIONS,
   referenceOf,
-  withLanguages,
-  withLimits,
-  withProblem,
 } from '../../../topics/algorithms/explore.js';
-import { headerOption } from '../../../topics/replication/explore.js';
-import { withLogOptions } from '../../../topics/rollback-recovery/explore.js';
+import { HEADER } from '../../../topics/replication/explore.js';
+import { LOG_OPTIONS } from '../../../topics/rollback-recovery/explore.js';
 import { choosePage } from './explore/choose-page.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -49,6 +49,64 @@ A file that gives no chain exits with 2, and the page shows its error.
 With --terminal, ? lists the keys.
 `;
 
+const OPTIONS = {
+  n: SIZE_OPTIONS.n,
+  f: SIZE_OPTIONS.f,
+  rounds: SIZE_OPTIONS.rounds,
+  failures: algorithmFailures(),
+  strategy: strategies('shortest'),
+  first: numbering('--first <number>', 'in the input and on the page'),
+  firstProcess: numbering('--first-process <number>', 'on the page only'),
+  algorithm: {
+    flags: '--algorithm <algorithm>',
+    description: 'algorithm to step through, such as mine.py',
+    group: 'algorithm',
+    path: 'code',
+    notFor: ['file', 'windows'],
+    completions: algorithmCompletions,
+  },
+  header: HEADER,
+  run: {
+    flags: '--run <execution>',
+    description: 'with --algorithm: execution to start from',
+    group: 'algorithm',
+    notFor: ['proofPage'],
+  },
+  coin: coinSpec('0.5'),
+  valueNames: DECISION_NAMES,
+  crash: {
+    flags: '--crash <processes>',
+    description: 'processes to crash at the end of the run instead, such as p1,p2',
+    group: 'recovery',
+    multiple: 'set',
+    notFor: ['generated', 'windows'],
+  },
+  ...LANGUAGE_OPTIONS,
+  ...ALGORITHM_PROBLEM_OPTIONS,
+  problem: PROBLEM_OPTIONS.problem,
+  validity: validityWithDefault('that of generate, or of refute with --algorithm'),
+  ...LOG_OPTIONS,
+  ...LIMIT_OPTIONS,
+  terminal: {
+    flags: '--terminal',
+    description: 'explore a chain or a proof in the terminal',
+    group: 'output',
+    common: true,
+    notFor: ['otherPage'],
+    conflicts: ['output'],
+  },
+  step: {
+    flags: '--step <links>',
+    description: 'with --terminal: start at a link such as 5, or a ≈ such as 4..8',
+    group: 'output',
+    requires: ['--terminal'],
+  },
+  output: {
+    ...OUTPUT,
+    defaultDescription: 'sameview.html at a terminal, or else standard output',
+  },
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -61,59 +119,8 @@ export const declare: Declare = (command, context, toAction) => {
         'a chain, a proof, a run with checkpoints or a replication story ' +
           '(- for standard input), a chain in quotes, or with --log one log for each host',
       ),
-    )
-    .addOption(processesOption())
-    .addOption(faultyOption())
-    .addOption(roundsOption())
-    .addOption(algorithmFailuresOption())
-    .addOption(strategyOption('shortest'))
-    .addOption(numberingOption('--first <number>', 'in the input and on the page'))
-    .addOption(numberingOption('--first-process <number>', 'on the page only'))
-    .addOption(
-      withCompletions(
-        option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py', {
-          group: 'algorithm',
-          path: 'code',
-          notFor: ['file', 'windows'],
-        }),
-        algorithmCompletions,
-      ),
-    )
-    .addOption(headerOption())
-    .addOption(
-      option('--run <execution>', 'with --algorithm: execution to start from', {
-        group: 'algorithm',
-        notFor: ['proofPage'],
-      }),
-    )
-    .addOption(coinOption('0.5'))
-    .addOption(decisionNamesOption())
-    .addOption(
-      option(
-        '--crash <processes>',
-        'processes to crash at the end of the run instead, such as p1,p2',
-        { group: 'recovery', multiple: 'set', notFor: ['generated', 'windows'] },
-      ),
     );
-  withLimits(
-    withLogOptions(
-      withProblem(withLanguages(baseCommand), 'that of generate, or of refute with --algorithm'),
-    ),
-  )
-    .addOption(
-      option('--terminal', 'explore a chain or a proof in the terminal', {
-        group: 'output',
-        common: true,
-        notFor: ['otherPage'],
-      }).conflicts('output'),
-    )
-    .addOption(
-      option('--step <links>', 'with --terminal: start at a link such as 5, or a ≈ such as 4..8', {
-        group: 'output',
-        requires: ['--terminal'],
-      }),
-    )
-    .addOption(outputOption().default('-', 'sameview.html at a terminal, or else standard output'))
+  askingQuestion(withTable(baseCommand, OPTIONS))
     .addHelpText('after', HELP)
     .action(
       toAction(OWN_FACTS, async (paths, typed) => {
@@ -128,11 +135,14 @@ export const declare: Declare = (command, context, toAction) => {
     );
 };
 
-function numberingOption<const Flags extends string>(flags: Flags, where: string) {
-  return option(flags, `number of the first process ${where} (0 or 1)`, {
+function numbering(flags: string, where: string) {
+  return {
+    flags,
+    description: `number of the first process ${where} (0 or 1)`,
     group: 'input',
     notFor: ['runFile'],
-  }).argParser(numberBetween(0, 1));
+    parse: numberBetween(0, 1),
+  } as const satisfies OptionSpec;
 }
 
 /** Without -o the page opens in a browser. The lesson is written to a file even in a pipe. */

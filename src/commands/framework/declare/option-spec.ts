@@ -1,3 +1,4 @@
+import type { CompletionWords } from '../../options/completions.js';
 import type { OptionTraits } from './option-traits.js';
 
 /** An option as plain data, from which both commander and the library learn how to read it. */
@@ -5,10 +6,15 @@ export interface OptionSpec extends OptionTraits {
   /** Such as `-n, --processes <count>`. */
   readonly flags: string;
   readonly description: string;
-  /** @throws InvalidValue or CommandError */
+  /** Parses one value, also if the option is repeated. @throws InvalidValue or CommandError */
   readonly parse?: (text: string) => unknown;
   /** The values that help and shell completion list. */
   readonly choices?: readonly string[];
+  /** The words that a shell completes, if other values are allowed too. */
+  readonly completions?: CompletionWords;
+  readonly isRequired?: true;
+  /** Set if help and completion leave it out. */
+  readonly isHidden?: true;
   readonly default?: unknown;
   readonly defaultDescription?: string;
   /** The fields of the options that it cannot be combined with. */
@@ -28,24 +34,34 @@ export interface ChoiceSpec<Flags extends string, Value> extends Omit<OptionSpec
 /** A command's options in the order of its help, by the names that a program uses for them. */
 export type OptionTable = Readonly<Record<string, OptionSpec>>;
 
-type OptionValue<Spec> = Spec extends { readonly parse: (text: string) => infer Value }
+type OptionValue<Spec> = Spec extends { readonly multiple: 'repeated' } | Flagged<`${string}...>`>
+  ? readonly SingleValue<Spec>[]
+  : SingleValue<Spec>;
+
+type SingleValue<Spec> = Spec extends { readonly parse: (text: string) => infer Value }
   ? Value
-  : Spec extends { readonly flags: `${string}<${string}` }
+  : Spec extends Flagged<`${string}<${string}`>
     ? string
-    : Spec extends { readonly flags: `--no-${string}` }
-      ? false
+    : Spec extends Flagged<`--no-${string}`>
+      ? false | DefaultOf<Spec>
       : true;
+
+type Flagged<Flags> = { readonly flags: Flags };
+
+type DefaultOf<Spec> = Spec extends { readonly default: infer Value } ? Value : never;
+
+type AlwaysThere = { readonly default: unknown } | { readonly isRequired: true };
 
 type FieldOf<Spec, Name> = Spec extends { readonly field: infer Field extends string }
   ? Field
   : Name;
 
-/** What a command gets for the options in a table. Those with a default are always there. */
+/** What a command gets for the options in a table. */
 export type ParsedOptions<Table> = {
   readonly [Name in keyof Table as FieldOf<Table[Name], Name>]?: OptionValue<Table[Name]>;
 } & {
-  readonly [Name in keyof Table as Table[Name] extends { readonly default: unknown }
-    ? Name
+  readonly [Name in keyof Table as Table[Name] extends AlwaysThere
+    ? FieldOf<Table[Name], Name>
     : never]: OptionValue<Table[Name]>;
 };
 

@@ -1,38 +1,47 @@
-import { Argument, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import type { OptionSpec } from './option-spec.js';
+import {
+  Argument,
+  type Command,
+  type CommandUnknownOpts,
+  Option,
+  type OptionValues,
+} from '@commander-js/extra-typings';
+import { withCompletions } from '../../options/completions.js';
+import type { OptionSpec, OptionTable, ParsedOptions } from './option-spec.js';
 import type { OptionTraits, PathKind } from './option-traits.js';
 
 const TRAITS = new WeakMap<object, Partial<OptionTraits>>();
 
-/** Declares an option. */
-export function option<Flags extends string>(
-  flags: Flags,
-  description: string,
-  traits: OptionTraits,
-): Option<Flags> {
-  return withTraits(new Option(flags, description), traits);
+/** Adds the options in a table to a command. */
+export function withTable<
+  A extends unknown[],
+  O extends OptionValues,
+  G extends OptionValues,
+  const Table extends OptionTable,
+>(command: Command<A, O, G>, table: Table): Command<A, O & ParsedOptions<Table>, G> {
+  for (const spec of Object.values(table)) command.addOption(optionFrom(spec));
+  return command as Command<A, O & ParsedOptions<Table>, G>;
 }
 
-/** Commander's form of a specification, for a command that adds its options one by one. */
-export function optionFrom<Flags extends string, Value = undefined, Default = undefined>(
-  spec: OptionSpec & {
-    readonly flags: Flags;
-    readonly parse?: (text: string) => Value;
-    readonly default?: Default;
-  },
-): Option<Flags, undefined, Default, Value> {
-  const { flags, description, parse, choices, conflicts = [], implies, field } = spec;
-  const declared = option(flags, description, spec).conflicts([...conflicts]);
+/** Commander's form of a specification. */
+function optionFrom(spec: OptionSpec): Option {
+  const { flags, description, choices, completions, conflicts = [], implies, field } = spec;
+  const declared = new Option(flags, description).conflicts([...conflicts]);
+  declared.makeOptionMandatory(spec.isRequired ?? false).hideHelp(spec.isHidden ?? false);
+  declared.default(spec.default, spec.defaultDescription);
+  TRAITS.set(declared, spec);
+
   if (choices) declared.choices(choices);
-  if (parse) declared.argParser((text) => parse(text));
+  if (completions) withCompletions(declared, completions);
   if (implies) declared.implies(implies);
   if (field) declared.attributeName = () => field;
-  return declared.default(spec.default, spec.defaultDescription) as Option<
-    Flags,
-    undefined,
-    Default,
-    Value
-  >;
+
+  const { parse, multiple } = spec;
+  if (multiple === 'repeated') {
+    declared.argParser((text, earlier: unknown[] = []) => [...earlier, parse?.(text) ?? text]);
+  } else if (parse) {
+    declared.argParser((text) => parse(text));
+  }
+  return declared as Option;
 }
 
 /** Declares an argument that may be a path. */
@@ -41,12 +50,8 @@ export function pathArgument<Name extends string>(
   description: string,
   path: PathKind = 'input',
 ): Argument<Name> {
-  return withTraits(new Argument(name, description), { path });
-}
-
-/** Gives a shared option the traits that it has only in one command. */
-export function withTraits<T extends object>(declared: T, traits: Partial<OptionTraits>): T {
-  TRAITS.set(declared, { ...traitsOf(declared), ...traits });
+  const declared = new Argument(name, description);
+  TRAITS.set(declared, { path });
   return declared;
 }
 

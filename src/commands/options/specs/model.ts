@@ -1,6 +1,7 @@
 import { type Failures, MAX_VALUES } from '../../../kernel/model/model.js';
+import { MAX_AGREEMENT } from '../../../kernel/set-agreement/model.js';
 import type { AlgorithmFailures } from '../../../model/failures/adversary.js';
-import { FAILURES } from '../../../model/failures/failure-kinds.js';
+import { ALGORITHM_FAILURES, FAILURES } from '../../../model/failures/failure-kinds.js';
 import type { Strategy } from '../../../similarity/generate/strategy.js';
 import { type CommandError, usageError } from '../../framework/command-error.js';
 import { type ChoiceSpec, oneOf } from '../../framework/declare/option-spec.js';
@@ -37,11 +38,27 @@ export const SIZE_OPTIONS = {
   },
 } as const;
 
+/** -f, and -n, which `implyingProcesses` derives from it unless it is given. */
+export const REQUIRED_SIZE = {
+  f: { ...SIZE_OPTIONS.f, isRequired: true },
+  n: { ...SIZE_OPTIONS.n, description: 'number of processes (default: f+2)', isRequired: true },
+} as const;
+
 export const VALUES = {
   flags: '--values <count>',
   description: `number of possible input values, from 2 to ${MAX_VALUES} (default: 2)`,
   group: 'model',
   notFor: ['proofFile', 'simplicesFile', 'runFile', 'simplices', 'windowsText'],
+  parse: parseWholeNumber,
+} as const;
+
+export const AGREEMENT = {
+  flags: '--agreement <k>',
+  description:
+    `allow k different decisions (k-set agreement), from 1 to ${MAX_AGREEMENT} ` +
+    '(default: 1, which is consensus)',
+  group: 'model',
+  notFor: ['proofPage', 'windows'],
   parse: parseWholeNumber,
 } as const;
 
@@ -51,6 +68,18 @@ export const FIRST = {
   group: 'input',
   notFor: ALL_BUT_CHAIN_FILES,
   parse: numberBetween(0, 1),
+} as const;
+
+/** The model of a command that takes executions. See `inferredModel`. */
+export const EXECUTION_MODEL_OPTIONS = {
+  n: { ...SIZE_OPTIONS.n, description: 'number of processes, for a name such as alpha_1^0' },
+  f: { ...SIZE_OPTIONS.f, description: 'maximum number of faulty processes (default: inferred)' },
+  rounds: {
+    ...SIZE_OPTIONS.rounds,
+    description: 'number of rounds (default: same as -f, or inferred)',
+  },
+  failures: failuresAmong([...FAILURES, 'clean-crash']),
+  values: VALUES,
 } as const;
 
 /** `--failures` with these choices. If `clean-crash` is missing, the error says why. */
@@ -88,6 +117,20 @@ export function failuresOrByzantine<Other extends 'clean-crash' = never>(
       const name = text === 'lying' ? text : spec.parse(text);
       return name === 'byzantine' ? 'lying' : name;
     },
+  };
+}
+
+/**
+ * `--failures` for a command that runs an algorithm. `byzantine` is parsed even if it is not one of
+ * the choices, so that the command can suggest an alternative.
+ */
+export function algorithmFailures(
+  choices: readonly AlgorithmFailures[] = ALGORITHM_FAILURES,
+): ChoiceSpec<'--failures <kind>', AlgorithmFailures> {
+  const spec = failuresAmong(choices);
+  return {
+    ...spec,
+    parse: (text) => (text === 'byzantine' || text === 'lying' ? 'byzantine' : spec.parse(text)),
   };
 }
 

@@ -25,14 +25,24 @@ export const EXTENSIONS: Readonly<Record<string, string | readonly string[]>> = 
   '.xml': 'moodle',
 };
 
-export const OUTPUT = {
+export const OPTIONAL_OUTPUT = {
   flags: '-o, --output <file>',
   description: 'write to this file',
   group: 'output',
   common: true,
   path: 'output',
+} as const;
+
+export const OUTPUT = {
+  ...OPTIONAL_OUTPUT,
   default: '-',
   defaultDescription: 'standard output',
+} as const;
+
+export const JSON_OUTPUT = {
+  flags: '--json',
+  description: 'print the result as JSON',
+  group: 'output',
 } as const;
 
 /** The formats that a command writes, the default first. */

@@ -6,7 +6,7 @@ import { itemsOf } from '../list.js';
 import { parseWholeNumber } from '../number.js';
 
 /** Returns the text of `--validity`, whose default depends on the command. */
-export function validityHelp(byDefault = 'weak, or proposed with --uniform or --deadline'): string {
+function validityHelp(byDefault = 'weak, or proposed with --uniform or --deadline'): string {
   return `validity condition, as defined in docs/more/other-models.md (default: ${byDefault})`;
 }
 
@@ -41,6 +41,11 @@ export const PROBLEM_OPTIONS = {
     parse: (text: string) => itemsOf(text).map((round) => parseWholeNumber(round)),
   },
 } as const satisfies OptionTable;
+
+/** `--validity`, in a command whose default is not that of a chain. `byDefault` names it. */
+export function validityWithDefault(byDefault: string): typeof PROBLEM_OPTIONS.validity {
+  return { ...PROBLEM_OPTIONS.validity, description: validityHelp(byDefault) };
+}
 
 function problemNamed(text: string): ProblemName {
   if (text !== 'trb') return oneOf(PROBLEM_NAMES).parse(text);

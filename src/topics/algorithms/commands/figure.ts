@@ -1,11 +1,11 @@
-import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { OutputForm, Reply } from '../../../commands/framework/declare/declaration.js';
-import { withTraits } from '../../../commands/framework/declare/option.js';
+import type { OptionUse } from '../../../commands/framework/declare/option-traits.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
 import { highlightedProcess } from '../../../commands/options/highlight.js';
-import type { OptionalPicture } from '../../../commands/options/picture.js';
+import { type OptionalPicture, optionalPictureOptions } from '../../../commands/options/picture.js';
+import { DIAGRAM_OPTIONS } from '../../../commands/options/specs/diagram.js';
 import { formatOf } from '../../../commands/options/specs/output.js';
 import type { Reporter } from '../../../commands/options/specs/reporter.js';
 import { PICTURE_FORMATS } from '../../../draw/output/formats.js';
@@ -19,6 +19,7 @@ import { replayIsolated } from '../isolation/isolate.js';
 import type { DrawnOutcome } from '../report/refute/figure.js';
 import { reachedReproduction } from '../report/refute/reproduce.js';
 import { tooFewProcesses } from './explore/too-few-processes.js';
+import { DECISION_NAMES } from './option-table.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from './options.js';
 import { performIsolated } from './run-search.js';
 
@@ -45,19 +46,20 @@ export function isDrawn(options: FigureOptions): boolean {
   throw usageError('the diagram and the report cannot both go to standard output', 'add -o FILE');
 }
 
-const PROCESS_NAMING: readonly unknown[] = ['--process-names', '--first-process'];
-
-/** Declares that the options for naming processes also apply to a page and to the text report. */
-export function declareNamesInReport(command: CommandUnknownOpts): void {
-  for (const option of command.options.filter(({ long }) => PROCESS_NAMING.includes(long))) {
-    withTraits(option, {
-      whyIgnored: ({ options }) => {
-        const reporter = options['reporter'] as Reporter;
-        const isUsed = reporter === 'human' || isDrawn({ ...options, reporter });
-        return isUsed ? undefined : `with the reporter ${reporter}`;
-      },
-    });
-  }
+/** The options for the figure of one execution. `description` is that of `--output`. */
+export function figureOptions(description: string) {
+  // The names of the processes also apply to a page and to the text report.
+  const whyIgnored = ({ options }: OptionUse): string | undefined => {
+    const reporter = options['reporter'] as Reporter;
+    const isUsed = reporter === 'human' || isDrawn({ ...options, reporter });
+    return isUsed ? undefined : `with the reporter ${reporter}`;
+  };
+  return {
+    ...optionalPictureOptions(EXECUTION_FORMATS, description),
+    processNames: { ...DIAGRAM_OPTIONS.processNames, whyIgnored },
+    firstProcess: { ...DIAGRAM_OPTIONS.firstProcess, whyIgnored },
+    valueNames: DECISION_NAMES,
+  } as const;
 }
 
 /** Whether `-o` names the file for a report, as in `--json -o result.json`. */
@@ -74,7 +76,7 @@ export function reportForm(options: FigureOptions): OutputForm {
 /** With more processes, finding the messages that cause a violation takes too long for a figure. */
 export const MAX_TRACED_PROCESSES = 100;
 
-export const EXECUTION_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
+const EXECUTION_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
 
 type CounterexampleOptions = FigureOptions & SettingOptions & LimitOptions;
 

@@ -1,15 +1,10 @@
-import type { Command, OptionValues } from '@commander-js/extra-typings';
 import { usageError } from '../../../commands/framework/command-error.js';
-import { option, pathArgument } from '../../../commands/framework/declare/option.js';
-import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
+import { pathArgument } from '../../../commands/framework/declare/option.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import type { QuestionOptions } from '../../../commands/model/question.js';
 import { withCompletions } from '../../../commands/options/completions.js';
-import { agreementOption, valuesOption } from '../../../commands/options/model.js';
-import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
-import { withQuestion } from '../../../commands/options/problem.js';
-import { FORGES, type Forge, isByzantine } from '../../../model/failures/adversary.js';
-import { INTEGRITY, STANDARD_PROPERTIES } from '../algorithm/property.js';
+import { type Forge, isByzantine } from '../../../model/failures/adversary.js';
+import { INTEGRITY } from '../algorithm/property.js';
 import type { FullSetting } from '../algorithm/setting.js';
 import { isExternal, programReference } from '../isolation/load/modules.js';
 import { algorithmCompletions } from './name-clash.js';
@@ -24,35 +19,6 @@ export function algorithmArgument() {
     ),
     algorithmCompletions,
   );
-}
-
-/** Options for algorithms in other languages. */
-export function withLanguages<A extends unknown[], O extends OptionValues, G extends OptionValues>(
-  command: Command<A, O, G>,
-) {
-  return command
-    .addOption(
-      option(
-        '--exec <command>',
-        'run the algorithm as a program in any language that speaks the line protocol',
-        { group: 'algorithm', path: 'code' },
-      ),
-    )
-    .addOption(
-      option(
-        '--python <path>',
-        'interpreter for a .py file (default: the active virtual environment, ' +
-          'python3, python or py)',
-        { group: 'algorithm', path: 'code', notFor: ['proofPage'] },
-      ),
-    )
-    .addOption(
-      option(
-        '--assume-stateless',
-        "assume that variables outside a process's state, such as a cache, never affect a result",
-        { group: 'algorithm', notFor: ['proofPage'] },
-      ),
-    );
 }
 
 /**
@@ -87,30 +53,6 @@ export interface LimitOptions {
   readonly rules?: string | undefined;
 }
 
-export function rulesOption() {
-  return option(
-    '--rules <file>',
-    "JavaScript module whose properties and byzantineMessages replace the algorithm's own",
-    { group: 'problem', path: 'code' },
-  );
-}
-
-export function withLimits<A extends unknown[], O extends OptionValues, G extends OptionValues>(
-  command: Command<A, O, G>,
-) {
-  return command
-    .addOption(
-      option('--timeout <seconds>', 'time limit per execution', { group: 'algorithm' })
-        .argParser(parseWholeNumber)
-        .default(10),
-    )
-    .addOption(
-      option('--memory <MiB>', 'memory limit for the algorithm', { group: 'algorithm' })
-        .argParser(parseWholeNumber)
-        .default(1024),
-    );
-}
-
 /** The problem that the algorithm must solve. */
 export interface ProblemOptions extends QuestionOptions {
   readonly property?: readonly string[] | undefined;
@@ -118,49 +60,6 @@ export interface ProblemOptions extends QuestionOptions {
   readonly values?: number | undefined;
   readonly forge?: Forge | undefined;
   readonly signatures?: true | undefined;
-}
-
-export function withProblem<A extends unknown[], O extends OptionValues, G extends OptionValues>(
-  command: Command<A, O, G>,
-  aboutDefault = 'proposed; with Byzantine failures it is unanimous, and only ' +
-    'correct inputs count',
-) {
-  const problemCommand = command
-    .addOption(
-      option(
-        '--forge <messages>',
-        'what a Byzantine process may send, as defined in "sameview help refute" (default: ' +
-          'well-formed)',
-        { group: 'byzantine' },
-      ).choices(FORGES),
-    )
-    .addOption(
-      option(
-        '--signatures',
-        'with Byzantine failures, treat a record with a field "signer" as an unforgeable signature',
-        {
-          group: 'byzantine',
-          whyIgnored: ({ command, options }) =>
-            command === 'explore' && !(options['algorithm'] ?? options['exec'])
-              ? 'without --algorithm'
-              : undefined,
-        },
-      ),
-    )
-    .addOption(
-      withCompletions(
-        option(
-          '--property <property>',
-          'property to check (repeatable), as listed in "sameview help refute" (default: ' +
-            "agreement, validity, termination and the algorithm's own)",
-          { group: 'problem', multiple: 'repeated', notFor: ['proofPage'] },
-        ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
-        [...STANDARD_PROPERTIES, 'all'],
-      ),
-    )
-    .addOption(agreementOption())
-    .addOption(valuesOption());
-  return withQuestion(problemCommand, aboutDefault);
 }
 
 /** The options of a command that runs an algorithm, other than the number of processes. */
@@ -217,25 +116,6 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     forge,
     signatures,
   };
-}
-
-export function coinOption(otherwise: string) {
-  return option(
-    '--coin <number>',
-    `common coin for a randomised algorithm, in [0, 1) (default: ${otherwise})`,
-    { group: 'algorithm', notFor: ['proofPage'] },
-  ).argParser((text) => {
-    if (/^\d*\.?\d+(e-\d+)?$/.test(text) && Number(text) < 1) return Number(text);
-    throw new InvalidValue('It must be at least 0 and less than 1, such as 0.25.');
-  });
-}
-
-export function trialsOption(where: string) {
-  return option('--trials <count>', `count violations ${where} over this many random coins`, {
-    group: 'simulation',
-  })
-    .argParser(numberBetween(1, 100_000_000))
-    .conflicts('coin');
 }
 
 export const COIN_HINT =

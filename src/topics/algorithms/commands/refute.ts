@@ -2,23 +2,18 @@ import { CommandError, usageError } from '../../../commands/framework/command-er
 import { withExtraOptions } from '../../../commands/framework/command-line.js';
 import type { Declare, Reply } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { DIAGNOSTICS, reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
-import {
-  algorithmFailuresOption,
-  faultyOption,
-  processesOption,
-  roundsOption,
-} from '../../../commands/options/model.js';
-import { decisionNamesOption, firstOption } from '../../../commands/options/naming.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import { withOptionalPicture } from '../../../commands/options/picture.js';
-import { randomSeed, seedOption } from '../../../commands/options/random.js';
+import { askingQuestion } from '../../../commands/options/problem.js';
+import { randomSeed, SEED } from '../../../commands/options/random.js';
+import { algorithmFailures, FIRST, SIZE_OPTIONS } from '../../../commands/options/specs/model.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import { svg } from '../../../draw/render/svg.js';
 import { provableRounds } from '../../../similarity/generate/provable.js';
 import { type Diagnostic, diagnosticOf } from '../../../support/input/diagnostic.js';
@@ -41,29 +36,32 @@ import {
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import {
-  declareNamesInReport,
-  EXECUTION_FORMATS,
   type FigureOptions,
+  figureOptions,
   isDrawn,
   reportForm,
   withCounterexample,
 } from './figure.js';
 import { bundledList } from './list.js';
+import {
+  ALGORITHM_PROBLEM_OPTIONS,
+  coinSpec,
+  EXECUTION_SIZE_OPTIONS,
+  LANGUAGE_OPTIONS,
+  LIMIT_OPTIONS,
+  RULES,
+  trialsSpec,
+  VERDICT_OPTIONS,
+} from './option-table.js';
 import { optionWarnings } from './option-warnings.js';
 import {
   algorithmArgument,
   COIN_HINT,
-  coinOption,
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
-  rulesOption,
   settingFrom,
-  trialsOption,
   UNUSED_COIN_NOTE,
-  withLanguages,
-  withLimits,
-  withProblem,
 } from './options.js';
 import { reportNames } from './report-names.js';
 import { algorithmError, runSearch } from './run-search.js';
@@ -116,6 +114,82 @@ const RESULT = reportFields(
   ...DIAGNOSTICS,
 );
 
+const OPTIONS = {
+  n: { ...SIZE_OPTIONS.n, isRequired: true },
+  f: { ...SIZE_OPTIONS.f, isRequired: true },
+  rounds: EXECUTION_SIZE_OPTIONS.rounds,
+  failures: algorithmFailures(),
+  first: FIRST,
+  exhaustive: {
+    flags: '--exhaustive',
+    description: 'search all executions, merging those that reach the same state',
+    group: 'search',
+    conflicts: ['random'],
+  },
+  random: { flags: '--random', description: 'try random executions', group: 'search' },
+  coin: coinSpec('try eight coins'),
+  trials: {
+    ...trialsSpec('in each execution of the chain'),
+    conflicts: ['coin', 'exhaustive', 'random', 'limit', 'property'],
+  },
+  plot: {
+    flags: '--plot <file>',
+    description: 'plot the --trials failure rates against the bound 1/(L+1), as SVG',
+    group: 'simulation',
+    path: 'output',
+  },
+  seed: SEED,
+  limit: {
+    flags: '--limit <count>',
+    description:
+      'maximum number of states for --exhaustive (default: no limit), or of executions for ' +
+      '--random (default: 10000)',
+    group: 'search',
+    parse: parseWholeNumber,
+  },
+  acceptUnproven: VERDICT_OPTIONS.acceptUnproven,
+  unconditional: VERDICT_OPTIONS.unconditional,
+  shrink: {
+    flags: '--shrink <executions>',
+    description: 'maximum number of executions for shrinking the counterexample',
+    group: 'search',
+    parse: parseWholeNumber,
+    default: 1000,
+  },
+  rules: RULES,
+  smallest: VERDICT_OPTIONS.smallest,
+  trace: {
+    flags: '--trace',
+    description: 'show every message and state of the counterexample, and mark the cause',
+    group: 'debugging',
+    common: true,
+  },
+  why: {
+    flags: '--why',
+    description: 'explain how the verdict was found, and describe the model in full',
+    group: 'output',
+    common: true,
+  },
+  list: {
+    flags: '--list',
+    description: 'describe the bundled algorithms',
+    group: 'algorithm',
+    common: true,
+  },
+  watch: {
+    flags: '--watch',
+    description: 'rerun whenever the file or its imports change',
+    group: 'debugging',
+  },
+  ...LANGUAGE_OPTIONS,
+  ...ALGORITHM_PROBLEM_OPTIONS,
+  ...LIMIT_OPTIONS,
+  reporter: REPORTER,
+  ...figureOptions(
+    'write the counterexample to this file, as a diagram or a page (- for standard output)',
+  ),
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -124,94 +198,9 @@ export const declare: Declare = (command, context, toAction) => {
         'chain. Otherwise it covers all executions.',
     )
     .usage('[options] (<algorithm> | --exec <command>)')
-    .addArgument(algorithmArgument())
-    .addOption(processesOption().makeOptionMandatory())
-    .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
-    .addOption(algorithmFailuresOption())
-    .addOption(firstOption())
-    .addOption(
-      option('--exhaustive', 'search all executions, merging those that reach the same state', {
-        group: 'search',
-      }).conflicts('random'),
-    )
-    .addOption(option('--random', 'try random executions', { group: 'search' }))
-    .addOption(coinOption('try eight coins'))
-    .addOption(
-      trialsOption('in each execution of the chain').conflicts([
-        'exhaustive',
-        'random',
-        'limit',
-        'property',
-      ]),
-    )
-    .addOption(
-      option('--plot <file>', 'plot the --trials failure rates against the bound 1/(L+1), as SVG', {
-        group: 'simulation',
-        path: 'output',
-      }),
-    )
-    .addOption(seedOption())
-    .addOption(
-      option(
-        '--limit <count>',
-        'maximum number of states for --exhaustive (default: no limit), or of executions for ' +
-          '--random (default: 10000)',
-        { group: 'search' },
-      ).argParser(parseWholeNumber),
-    )
-    .addOption(
-      option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample', {
-        group: 'search',
-      }),
-    )
-    .addOption(
-      option('--unconditional', 'exit with 3 if a proof needs an assumption', {
-        group: 'search',
-      }).conflicts('acceptUnproven'),
-    )
-    .addOption(
-      option(
-        '--shrink <executions>',
-        'maximum number of executions for shrinking the counterexample',
-        { group: 'search' },
-      )
-        .argParser(parseWholeNumber)
-        .default(1000),
-    )
-    .addOption(rulesOption())
-    .addOption(
-      option('--smallest', 'also find the smallest n, and then f, with a counterexample', {
-        group: 'search',
-      }),
-    )
-    .addOption(
-      option('--trace', 'show every message and state of the counterexample, and mark the cause', {
-        group: 'debugging',
-        common: true,
-      }),
-    )
-    .addOption(
-      option('--why', 'explain how the verdict was found, and describe the model in full', {
-        group: 'output',
-        common: true,
-      }),
-    )
-    .addOption(
-      option('--list', 'describe the bundled algorithms', { group: 'algorithm', common: true }),
-    )
-    .addOption(
-      option('--watch', 'rerun whenever the file or its imports change', { group: 'debugging' }),
-    );
-  const problemCommand = withLimits(withProblem(withLanguages(baseCommand))).addOption(
-    reporterOption(),
-  );
-  withOptionalPicture(
-    problemCommand,
-    EXECUTION_FORMATS,
-    'write the counterexample to this file, as a diagram or a page (- for standard output)',
-    decisionNamesOption(),
-  )
+    .addArgument(algorithmArgument());
+
+  askingQuestion(withTable(baseCommand, OPTIONS))
     .addHelpText('after', HELP)
     .on('option:list', () => {
       for (const option of command.options) option.makeOptionMandatory(false);
@@ -221,7 +210,6 @@ export const declare: Declare = (command, context, toAction) => {
         options.list ? bundledList() : refute(context, referenceOf(algorithm, options), options),
       ),
     );
-  declareNamesInReport(command);
 };
 
 interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptions, FigureOptions {

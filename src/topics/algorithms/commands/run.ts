@@ -1,7 +1,8 @@
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare, Reply } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option, withTraits } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import {
   DIAGNOSTICS,
   type ResultOf,
@@ -14,29 +15,21 @@ import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { type ExecutionArgument, parseArguments } from '../../../commands/options/execution.js';
 import { inferredValues } from '../../../commands/options/inferred-model.js';
-import {
-  algorithmFailuresOption,
-  faultyOption,
-  processesOption,
-  roundsOption,
-} from '../../../commands/options/model.js';
-import { decisionNamesOption, firstOption } from '../../../commands/options/naming.js';
 import { numberBetween } from '../../../commands/options/number.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import { withOptionalPicture } from '../../../commands/options/picture.js';
-import { randomSeed, seedOption } from '../../../commands/options/random.js';
+import { askingQuestion } from '../../../commands/options/problem.js';
+import { randomSeed, SEED } from '../../../commands/options/random.js';
+import { algorithmFailures, FIRST } from '../../../commands/options/specs/model.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { diagnose } from '../algorithm/diagnose.js';
-import { MAX_HASH_SEED } from '../algorithm/setting.js';
 import type { Replayed, ReplaySetting } from '../analyses/replay.js';
 import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal, isPython } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import {
-  declareNamesInReport,
-  EXECUTION_FORMATS,
   type FigureOptions,
+  figureOptions,
   figureReply,
   isDrawn,
   isPage,
@@ -45,20 +38,24 @@ import {
   reportForm,
 } from './figure.js';
 import { assertNoNameClash } from './name-clash.js';
+import {
+  ALGORITHM_PROBLEM_OPTIONS,
+  coinSpec,
+  EXECUTION_SIZE_OPTIONS,
+  HASH_SEED,
+  LANGUAGE_OPTIONS,
+  LIMIT_OPTIONS,
+  RULES,
+  trialsSpec,
+} from './option-table.js';
 import { nonUniformWarnings } from './option-warnings.js';
 import {
   algorithmArgument,
-  coinOption,
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
-  rulesOption,
   settingFrom,
-  trialsOption,
   UNUSED_COIN_NOTE,
-  withLanguages,
-  withLimits,
-  withProblem,
 } from './options.js';
 import { reportNames } from './report-names.js';
 import { algorithmError, performIsolated, settingError } from './run-search.js';
@@ -91,6 +88,47 @@ const RESULT: ResultOf = (answer) => {
   return selected(report, ['verdict', 'model', 'problem', 'execution', ...outcome, ...DIAGNOSTICS]);
 };
 
+const OPTIONS = {
+  ...EXECUTION_SIZE_OPTIONS,
+  failures: algorithmFailures(),
+  first: FIRST,
+  ...LANGUAGE_OPTIONS,
+  ...ALGORITHM_PROBLEM_OPTIONS,
+  ...LIMIT_OPTIONS,
+  rules: { ...RULES, conflicts: ['inspect', 'inspectPort'] },
+  trace: {
+    flags: '--trace',
+    description: 'show every message and state, round by round',
+    group: 'debugging',
+    common: true,
+  },
+  why: {
+    flags: '--why',
+    description: 'explain the cause of a violation (runs extra executions)',
+    group: 'output',
+  },
+  inspect: {
+    flags: '--inspect',
+    description: 'wait for a debugger, and stop at the first call of init',
+    group: 'debugging',
+    conflicts: ['trials'],
+  },
+  inspectPort: {
+    flags: '--inspect-port <port>',
+    description: 'debugger port on 127.0.0.1, or 0 for any free port (default: 9229)',
+    group: 'debugging',
+    parse: numberBetween(0, 65_535),
+    conflicts: ['trials'],
+    implies: { inspect: true },
+  },
+  coin: coinSpec('0.5'),
+  hashSeed: HASH_SEED,
+  trials: trialsSpec('in this execution'),
+  seed: { ...SEED, requires: ['--trials'] },
+  reporter: REPORTER,
+  ...figureOptions('write a diagram or a page to this file (- for standard output)'),
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -102,62 +140,15 @@ export const declare: Declare = (command, context, toAction) => {
     .argument(
       '[execution]',
       'the execution, such as "0000 p0@1-p3" or alpha_1^0 (- for standard input)',
-    )
-    .addOption(processesOption("number of processes (default: the execution's)"))
-    .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
-    .addOption(algorithmFailuresOption())
-    .addOption(firstOption());
-  const problemCommand = withLimits(withProblem(withLanguages(baseCommand)))
-    .addOption(rulesOption().conflicts(['inspect', 'inspectPort']))
-    .addOption(
-      option('--trace', 'show every message and state, round by round', {
-        group: 'debugging',
-        common: true,
-      }),
-    )
-    .addOption(
-      option('--why', 'explain the cause of a violation (runs extra executions)', {
-        group: 'output',
-      }),
-    )
-    .addOption(
-      option('--inspect', 'wait for a debugger, and stop at the first call of init', {
-        group: 'debugging',
-      }).conflicts('trials'),
-    )
-    .addOption(
-      option(
-        '--inspect-port <port>',
-        'debugger port on 127.0.0.1, or 0 for any free port (default: 9229)',
-        { group: 'debugging' },
-      )
-        .argParser(numberBetween(0, 65_535))
-        .conflicts('trials')
-        .implies({ inspect: true }),
-    )
-    .addOption(coinOption('0.5'))
-    .addOption(
-      option('--hash-seed <number>', 'PYTHONHASHSEED for a Python algorithm (default: 0)', {
-        group: 'algorithm',
-      }).argParser(numberBetween(0, MAX_HASH_SEED)),
-    )
-    .addOption(trialsOption('in this execution'))
-    .addOption(withTraits(seedOption(), { requires: ['--trials'] }))
-    .addOption(reporterOption());
-  withOptionalPicture(
-    problemCommand,
-    EXECUTION_FORMATS,
-    'write a diagram or a page to this file (- for standard output)',
-    decisionNamesOption(),
-  )
+    );
+
+  askingQuestion(withTable(baseCommand, OPTIONS))
     .addHelpText('after', HELP)
     .action(
       toAction(RESULT, (one, two, options) =>
         run(context, ...argumentsOf(one, two, options), options),
       ),
     );
-  declareNamesInReport(command);
 };
 
 async function run(

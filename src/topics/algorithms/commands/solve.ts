@@ -1,7 +1,8 @@
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare, Reply } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { perform } from '../../../commands/framework/host/perform.js';
@@ -11,17 +12,19 @@ import {
   type QuestionOptions,
   unanswered,
 } from '../../../commands/model/question.js';
-import {
-  agreementOption,
-  algorithmFailuresOption,
-  roundsOption,
-  withSize,
-} from '../../../commands/options/model.js';
-import { firstOption } from '../../../commands/options/naming.js';
+import { implyingProcesses } from '../../../commands/options/model.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
-import { jsonOption } from '../../../commands/options/output.js';
-import { withOptionalPicture } from '../../../commands/options/picture.js';
-import { withQuestion } from '../../../commands/options/problem.js';
+import { optionalPictureOptions } from '../../../commands/options/picture.js';
+import { askingQuestion } from '../../../commands/options/problem.js';
+import {
+  AGREEMENT,
+  algorithmFailures,
+  FIRST,
+  REQUIRED_SIZE,
+  SIZE_OPTIONS,
+} from '../../../commands/options/specs/model.js';
+import { JSON_OUTPUT } from '../../../commands/options/specs/output.js';
+import { PROBLEM_OPTIONS, validityWithDefault } from '../../../commands/options/specs/problem.js';
 import { PICTURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { isByzantine } from '../../../model/failures/adversary.js';
@@ -63,52 +66,53 @@ const RESULT = reportFields(
   'deadline',
 );
 
+const OPTIONS = {
+  ...REQUIRED_SIZE,
+  rounds: { ...SIZE_OPTIONS.rounds, description: 'only ask whether this many rounds are enough' },
+  failures: algorithmFailures(),
+  first: FIRST,
+  ...PROBLEM_OPTIONS,
+  validity: validityWithDefault('proposed, or unanimous with Byzantine failures'),
+  ...optionalPictureOptions(PICTURE_FORMATS, 'draw the chain in this file'),
+  early: {
+    flags: '--early',
+    description:
+      'find the earliest deadline for each number of failures, with -r rounds (default: f+1)',
+    group: 'problem',
+    common: true,
+    conflicts: ['deadline'],
+  },
+  chain: {
+    flags: '--chain <file>',
+    description: 'write the chain or proof to this file (NAME.json for JSON)',
+    group: 'output',
+    path: 'output',
+  },
+  algorithm: {
+    flags: '--algorithm <file>',
+    description: 'write the algorithm to this file, as a JavaScript module',
+    group: 'algorithm',
+    path: 'output',
+  },
+  limit: {
+    flags: '--limit <count>',
+    description:
+      'maximum number of executions in one search, which also scales the limit of a proof',
+    group: 'search',
+    parse: parseWholeNumber,
+    default: DEFAULT_SEARCH_LIMIT,
+  },
+  agreement: { ...AGREEMENT, isHidden: true },
+  signatures: { flags: '--signatures', description: '', group: 'byzantine', isHidden: true },
+  json: JSON_OUTPUT,
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
-  const baseCommand = withSize(withExamples(command, EXAMPLES))
-    .description(
-      'Finds the number of rounds that an agreement problem needs: a chain shows that fewer are ' +
-        'impossible, and an algorithm shows that they are enough.',
-    )
-    .addOption(roundsOption('only ask whether this many rounds are enough'))
-    .addOption(algorithmFailuresOption())
-    .addOption(firstOption());
-  const aboutDefault = 'proposed, or unanimous with Byzantine failures';
-  withOptionalPicture(
-    withQuestion(baseCommand, aboutDefault),
-    PICTURE_FORMATS,
-    'draw the chain in this file',
-  )
-    .addOption(
-      option(
-        '--early',
-        'find the earliest deadline for each number of failures, with -r rounds (default: f+1)',
-        { group: 'problem', common: true },
-      ).conflicts('deadline'),
-    )
-    .addOption(
-      option('--chain <file>', 'write the chain or proof to this file (NAME.json for JSON)', {
-        group: 'output',
-        path: 'output',
-      }),
-    )
-    .addOption(
-      option('--algorithm <file>', 'write the algorithm to this file, as a JavaScript module', {
-        group: 'algorithm',
-        path: 'output',
-      }),
-    )
-    .addOption(
-      option(
-        '--limit <count>',
-        'maximum number of executions in one search, which also scales the limit of a proof',
-        { group: 'search' },
-      )
-        .argParser(parseWholeNumber)
-        .default(DEFAULT_SEARCH_LIMIT),
-    )
-    .addOption(agreementOption().hideHelp())
-    .addOption(option('--signatures', '', { group: 'byzantine' }).hideHelp())
-    .addOption(jsonOption())
+  const baseCommand = withExamples(command, EXAMPLES).description(
+    'Finds the number of rounds that an agreement problem needs: a chain shows that fewer are ' +
+      'impossible, and an algorithm shows that they are enough.',
+  );
+  askingQuestion(implyingProcesses(withTable(baseCommand, OPTIONS)))
     .addHelpText('after', HELP)
     .action(toAction(RESULT, (options) => answer(context, options)));
 };

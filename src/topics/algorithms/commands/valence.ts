@@ -1,23 +1,17 @@
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { Declare, Reply } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { DIAGNOSTICS, reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { parseArguments } from '../../../commands/options/execution.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
-import {
-  algorithmFailuresOption,
-  faultyOption,
-  processesOption,
-  roundsOption,
-  valuesOption,
-} from '../../../commands/options/model.js';
-import { decisionNamesOption, firstOption } from '../../../commands/options/naming.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import { withPicture } from '../../../commands/options/picture.js';
+import { pictureOptions } from '../../../commands/options/picture.js';
+import { algorithmFailures, FIRST, VALUES } from '../../../commands/options/specs/model.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import { PICTURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { isByzantine } from '../../../model/failures/adversary.js';
@@ -35,14 +29,18 @@ import { valenceAnswer } from '../report/valence/answer.js';
 import { valenceTree } from '../report/valence/picture.js';
 import { isDrawn, reportForm } from './figure.js';
 import {
+  coinSpec,
+  DECISION_NAMES,
+  EXECUTION_SIZE_OPTIONS,
+  LANGUAGE_OPTIONS,
+  LIMIT_OPTIONS,
+} from './option-table.js';
+import {
   algorithmArgument,
-  coinOption,
   type LimitOptions,
   referenceOf,
   settingFrom,
   UNUSED_COIN_NOTE,
-  withLanguages,
-  withLimits,
 } from './options.js';
 import { algorithmError, performIsolated, settingError } from './run-search.js';
 
@@ -72,6 +70,26 @@ const RESULT = reportFields(
   ...DIAGNOSTICS,
 );
 
+const OPTIONS = {
+  ...EXECUTION_SIZE_OPTIONS,
+  failures: algorithmFailures(ALGORITHM_FAILURES.filter((it) => it !== 'byzantine')),
+  values: VALUES,
+  first: FIRST,
+  coin: coinSpec('0.5'),
+  limit: {
+    flags: '--limit <count>',
+    description: 'maximum number of configurations',
+    group: 'search',
+    parse: parseWholeNumber,
+    default: MAX_CONFIGURATIONS,
+  },
+  ...LANGUAGE_OPTIONS,
+  ...LIMIT_OPTIONS,
+  ...pictureOptions(PICTURE_FORMATS),
+  valueNames: DECISION_NAMES,
+  reporter: REPORTER,
+} as const satisfies OptionTable;
+
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
@@ -81,21 +99,8 @@ export const declare: Declare = (command, context, toAction) => {
     )
     .usage('[options] (<algorithm> | --exec <command>) [execution]')
     .addArgument(algorithmArgument())
-    .argument('[execution]', 'show the valence after each round of this execution')
-    .addOption(processesOption("number of processes (default: the execution's)"))
-    .addOption(faultyOption().makeOptionMandatory())
-    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
-    .addOption(algorithmFailuresOption(ALGORITHM_FAILURES.filter((it) => it !== 'byzantine')))
-    .addOption(valuesOption())
-    .addOption(firstOption())
-    .addOption(coinOption('0.5'))
-    .addOption(
-      option('--limit <count>', 'maximum number of configurations', { group: 'search' })
-        .argParser(parseWholeNumber)
-        .default(MAX_CONFIGURATIONS),
-    );
-  withPicture(withLimits(withLanguages(baseCommand)), PICTURE_FORMATS, decisionNamesOption())
-    .addOption(reporterOption())
+    .argument('[execution]', 'show the valence after each round of this execution');
+  withTable(baseCommand, OPTIONS)
     .addHelpText('after', HELP)
     .action(
       toAction(RESULT, async (one, two, options): Promise<Reply> => {

@@ -1,13 +1,16 @@
 /* The one place in which the options of the functions for algorithms are validated. */
 
 import { usageError } from '../../../commands/framework/command-error.js';
+import {
+  InvalidValue,
+  type OptionSpec,
+  type OptionTable,
+} from '../../../commands/framework/declare/option-spec.js';
 import { isOption } from '../../../commands/options/library-tables.js';
-import { VALIDITIES } from '../../../kernel/model/model.js';
-import { FORGES, isByzantine } from '../../../model/failures/adversary.js';
-import { ALGORITHM_FAILURES } from '../../../model/failures/failure-kinds.js';
+import { algorithmFailures, FIRST } from '../../../commands/options/specs/model.js';
+import { isByzantine } from '../../../model/failures/adversary.js';
 import {
   contradictionIn,
-  PROBLEM_NAMES,
   type ProblemSetting,
   type QuestionFields,
   questionOf,
@@ -17,11 +20,18 @@ import { quote } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
 import { describe } from '../algorithm/describe.js';
 import { type Demands, INTEGRITY } from '../algorithm/property.js';
-import { MAX_HASH_SEED } from '../algorithm/setting.js';
 import type { Setting } from '../algorithm/setting-model.js';
 import type { Request } from '../analyses/plan/request.js';
 import type { ReplaySetting } from '../analyses/replay.js';
 import type { ValenceRequest } from '../analyses/valence/valence.js';
+import {
+  ALGORITHM_PROBLEM_OPTIONS,
+  coinSpec,
+  HASH_SEED,
+  LANGUAGE_OPTIONS,
+  trialsSpec,
+  VERDICT_OPTIONS,
+} from '../commands/option-table.js';
 
 /** The options of `refute`. Only `n` and `f` are required. */
 export interface RefuteOptions extends Request {
@@ -37,67 +47,69 @@ export interface ValenceOptions extends ValenceRequest, Pick<RefuteOptions, 'pro
 
 type FunctionName = 'refute' | 'replay' | 'valence' | 'expectCorrect';
 
-/** Returns what an option's value must be, or undefined if this one is valid. */
+/** Says in a sentence what an option's value must be. Returns undefined if this one is valid. */
 type Rule = (value: unknown, caller: FunctionName) => string | undefined;
 
 const METHODS = ['exhaustive', 'random', 'proof'];
 
+/** The options that a program gives as the command line does. */
+const SHARED: OptionTable = {
+  failures: algorithmFailures(),
+  forge: ALGORITHM_PROBLEM_OPTIONS.forge,
+  signatures: ALGORITHM_PROBLEM_OPTIONS.signatures,
+  problem: ALGORITHM_PROBLEM_OPTIONS.problem,
+  agreement: ALGORITHM_PROBLEM_OPTIONS.agreement,
+  validity: ALGORITHM_PROBLEM_OPTIONS.validity,
+  uniform: ALGORITHM_PROBLEM_OPTIONS.uniform,
+  coin: coinSpec('0.5'),
+  trials: trialsSpec('in each execution'),
+  assumeStateless: LANGUAGE_OPTIONS.assumeStateless,
+  python: LANGUAGE_OPTIONS.python,
+  hashSeed: HASH_SEED,
+  first: FIRST,
+  ...VERDICT_OPTIONS,
+};
+
 /** For a value that the model validates, with a more exact code, or that sameview has made. */
 const ANY: Rule = () => undefined;
 const FLAG = rule('true or false', (value) => typeof value === 'boolean');
-const INTEGER = rule('an integer', Number.isInteger);
-const COUNT = rule('a positive integer', (value) => Number.isInteger(value) && Number(value) > 0);
 const LIMIT = rule('a positive number', (value) => typeof value === 'number' && value > 0);
 const NAMES = rule(
   'a list of names',
   (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
 );
 
-/** One object can be passed to all of the functions, so each accepts the others' options. */
+/**
+ * One object can be passed to all of the functions, so each accepts the others' options. Those that
+ * are listed here have no flag, or take values that a command line cannot, such as a fraction.
+ */
 const RULES: Readonly<Record<string, Rule>> = {
   n: ANY,
   f: ANY,
   rounds: ANY,
   values: ANY,
+  ...Object.fromEntries(Object.entries(SHARED).map(([name, spec]) => [name, ruleOf(spec)])),
   valueNames: NAMES,
-  failures: oneOf(ALGORITHM_FAILURES),
-  forge: oneOf(FORGES),
-  signatures: FLAG,
-  problem: oneOf([...PROBLEM_NAMES, 'trb']),
-  agreement: COUNT,
-  validity: oneOf(VALIDITIES),
-  uniform: FLAG,
   deadline: rule('a list of rounds', Array.isArray),
   properties: (value, caller) =>
-    NAMES(value, caller) && 'a list of names; put always and sometimes in "checks"',
-  coin: rule('at least 0 and less than 1', (value) => Number(value) >= 0 && Number(value) < 1),
-  assumeStateless: FLAG,
-  hashSeed: rule(
-    'an integer from 0 to 4294967295',
-    (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= MAX_HASH_SEED,
-  ),
+    NAMES(value, caller) && 'It must be a list of names; put always and sometimes in "checks".',
   method: (value, caller) => {
     if (caller === 'expectCorrect') return oneOf(METHODS)(value, caller);
-    const kinds = oneOf(METHODS)(Object(value).kind, caller);
-    return kinds && `an object whose kind is ${kinds}`;
+    const required = `an object whose kind is ${list(METHODS.map(describe), 'or')}`;
+    return METHODS.includes(Object(value).kind) ? undefined : `It must be ${required}.`;
   },
   shrinkLimit: rule('a number of executions', (value) => typeof value === 'number' && value >= 0),
-  smallest: FLAG,
   explain: FLAG,
   isTraced: FLAG,
   overview: FLAG,
-  first: oneOf([0, 1]),
-  trials: COUNT,
-  seed: INTEGER,
-  limit: COUNT,
+  seed: rule('an integer', Number.isInteger),
+  limit: rule('a positive integer', (value) => Number.isInteger(value) && Number(value) > 0),
   execution: ANY,
-  acceptUnproven: FLAG,
-  unconditional: FLAG,
-  checks: (_, caller) => (caller === 'expectCorrect' ? undefined : 'a field of the algorithm'),
+  checks: (_, caller) =>
+    caller === 'expectCorrect' ? undefined : 'It must be a field of the algorithm.',
   signal: ANY,
   timeout: LIMIT,
   memory: LIMIT,
-  python: rule('a path', (value) => typeof value === 'string'),
 };
 
 /** The other fields of a result's `model`, which is a valid value for the options. */
@@ -163,8 +175,8 @@ function entryFor(caller: FunctionName, key: string, value: unknown): [string, u
     throw unknownOption(key);
   }
 
-  const required = RULES[name]?.(value, caller);
-  if (required) throw usageError(`${name} cannot be ${describe(value)}. It must be ${required}.`);
+  const requirement = RULES[name]?.(value, caller);
+  if (requirement) throw usageError(`${name} cannot be ${describe(value)}. ${requirement}`);
   return [[name, value]];
 }
 
@@ -176,8 +188,24 @@ function unknownOption(key: string): Error {
   return usageError(unknown, `the options are ${names.join(', ')}`);
 }
 
+/** Accepts the values that the command line's option can have once it is parsed. */
+function ruleOf({ flags, choices, parse = (text) => text }: OptionSpec): Rule {
+  if (choices) return oneOf(choices);
+  if (!flags.includes('<')) return FLAG;
+
+  return (value) => {
+    try {
+      const parsed = parse(typeof value === 'object' ? describe(value) : String(value));
+      return parsed === value ? undefined : `It must be a ${typeof parsed}.`;
+    } catch (error) {
+      if (error instanceof InvalidValue) return error.message;
+      throw error;
+    }
+  };
+}
+
 function rule(required: string, isValid: (value: unknown) => boolean): Rule {
-  return (value) => (isValid(value) ? undefined : required);
+  return (value) => (isValid(value) ? undefined : `It must be ${required}.`);
 }
 
 function oneOf(choices: readonly unknown[]): Rule {

@@ -1,12 +1,13 @@
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { NO_RESULT } from '../../../commands/framework/declare/result.js';
 import { perform } from '../../../commands/framework/host/perform.js';
 import { type NamingOptions, namingOf } from '../../../commands/options/figure-names.js';
 import { numberBetween } from '../../../commands/options/number.js';
-import { withPicture } from '../../../commands/options/picture.js';
+import { pictureOptions } from '../../../commands/options/picture.js';
 import type { Drawable } from '../../../draw/output/drawable.js';
 import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Answer } from '../../../report/answer.js';
@@ -14,8 +15,8 @@ import type { Names } from '../../../support/text/names.js';
 import { duelRun, duelText } from '../report/duel.js';
 import type { MessagesChoice } from '../report/picture.js';
 import { duel, type Lasso, MAX_ACTIONS } from '../search/duel.js';
-import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
-import { messageFigure, messagesOption } from './figure.js';
+import { assertLeaders, FILL, leadersBetween, serversBetween } from './cluster-options.js';
+import { MESSAGES, messageFigure } from './figure.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
@@ -30,6 +31,21 @@ const EXAMPLES: readonly HelpExample[] = [
 const HELP = `
 Exit codes: 0 schedule found, 2 usage error, 3 no schedule found within --limit.`;
 
+const OPTIONS = {
+  servers: { ...serversBetween(3, 20), default: 3 },
+  leaders: { ...leadersBetween(2, MAX_LEADERS), default: 2 },
+  fill: { ...FILL, default: 'no-op' },
+  limit: {
+    flags: '--limit <actions>',
+    description: 'give up after this many actions',
+    group: 'search',
+    parse: numberBetween(1, MAX_ACTIONS),
+    default: MAX_ACTIONS,
+  },
+  messages: MESSAGES,
+  ...pictureOptions(FORMATS),
+} as const satisfies OptionTable;
+
 export const declareDuel: Declare = (replicate, context, toAction) => {
   const baseCommand = replicate
     .command('duel')
@@ -37,17 +53,8 @@ export const declareDuel: Declare = (replicate, context, toAction) => {
     .description(
       'Shows an infinite schedule in which leaders pre-empt each other: every message arrives, ' +
         'no server crashes, and nothing is ever chosen. Paxos is safe, but not always live.',
-    )
-    .addOption(serversOption(3, 20).default(3))
-    .addOption(leadersOption(2, MAX_LEADERS).default(2))
-    .addOption(fillOption().default('no-op' as const))
-    .addOption(
-      option('--limit <actions>', 'give up after this many actions', { group: 'search' })
-        .argParser(numberBetween(1, MAX_ACTIONS))
-        .default(MAX_ACTIONS),
-    )
-    .addOption(messagesOption());
-  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
+    );
+  withTable(withExamples(baseCommand, EXAMPLES), OPTIONS)
     .addHelpText('after', HELP)
     .action(
       toAction(NO_RESULT, async (options) => {

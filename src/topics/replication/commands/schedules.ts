@@ -1,21 +1,17 @@
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { perform } from '../../../commands/framework/host/perform.js';
 import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
-import { formatOption, outputOption, reporterOption } from '../../../commands/options/output.js';
+import { formatsAmong, OUTPUT } from '../../../commands/options/specs/output.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import { schedulesText } from '../report/exploration.js';
 import { schedulesFinding } from '../report/findings.js';
 import { runSchedules } from '../search/schedule.js';
 import { formatTrace, traceOf } from '../trace/trace-of.js';
-import {
-  assertLeaders,
-  breakOption,
-  fillOption,
-  leadersOption,
-  serversOption,
-} from './cluster-options.js';
+import { assertLeaders, BREAK, FILL, leadersBetween, serversBetween } from './cluster-options.js';
 
 const FORMATS = ['text', 'json', 'trace'] as const;
 
@@ -28,36 +24,44 @@ const EXAMPLES: readonly HelpExample[] = [
 const HELP = `
 Exit codes: 0 safe, 1 safety violated, 2 usage error.`;
 
+const OPTIONS = {
+  count: {
+    flags: '--count <schedules>',
+    description: 'number of schedules',
+    group: 'simulation',
+    parse: numberBetween(1, 10_000_000),
+    default: 1000,
+  },
+  seed: {
+    flags: '--seed <number>',
+    description: 'first seed; each further schedule adds 1',
+    group: 'simulation',
+    parse: parseWholeNumber,
+    default: 1,
+  },
+  break: BREAK,
+  servers: { ...serversBetween(1, 20), default: 3 },
+  leaders: leadersBetween(1, 20),
+  slots: {
+    flags: '--slots <count>',
+    description: 'maximum number of slots (default: unlimited)',
+    group: 'cluster',
+    common: true,
+    parse: numberBetween(1, 999),
+  },
+  fill: { ...FILL, default: 'no-op' },
+  format: formatsAmong(FORMATS),
+  reporter: { ...REPORTER, conflicts: ['format'] },
+  output: OUTPUT,
+} as const satisfies OptionTable;
+
 export const declareSchedules: Declare = (replicate, context, toAction) => {
-  withExamples(replicate.command('schedules'), EXAMPLES)
+  withTable(withExamples(replicate.command('schedules'), EXAMPLES), OPTIONS)
     .summary('run random schedules with message loss and crashes')
     .description(
       'Runs Multi-Paxos under random schedules and stops at the first safety violation. ' +
         'Messages are lost, duplicated and reordered, and servers crash and recover.',
     )
-    .addOption(
-      option('--count <schedules>', 'number of schedules', { group: 'simulation' })
-        .argParser(numberBetween(1, 10_000_000))
-        .default(1000),
-    )
-    .addOption(
-      option('--seed <number>', 'first seed; each further schedule adds 1', { group: 'simulation' })
-        .argParser(parseWholeNumber)
-        .default(1),
-    )
-    .addOption(breakOption())
-    .addOption(serversOption(1, 20).default(3))
-    .addOption(leadersOption(1, 20))
-    .addOption(
-      option('--slots <count>', 'maximum number of slots (default: unlimited)', {
-        group: 'cluster',
-        common: true,
-      }).argParser(numberBetween(1, 999)),
-    )
-    .addOption(fillOption().default('no-op' as const))
-    .addOption(formatOption(FORMATS))
-    .addOption(reporterOption().conflicts('format'))
-    .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
       toAction(

@@ -1,6 +1,6 @@
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { OutputForm } from '../../../commands/framework/declare/declaration.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import type { OptionSpec } from '../../../commands/framework/declare/option-spec.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
 import { withKind } from '../../../draw/output/drawable.js';
 import { framedText } from '../../../draw/output/render.js';
@@ -17,14 +17,14 @@ import { slotColours } from '../report/story.js';
  * replicated log at one moment.
  */
 
-export function tableOption() {
-  return option('--table <number>', 'draw only this slot table (numbered from 1)', {
-    group: 'diagram',
-    whyIgnored: () => undefined,
-  })
-    .argParser(parseWholeNumber)
-    .implies({ slots: true });
-}
+export const TABLE = {
+  flags: '--table <number>',
+  description: 'draw only this slot table (numbered from 1)',
+  group: 'diagram',
+  whyIgnored: () => undefined,
+  parse: parseWholeNumber,
+  implies: { slots: true },
+} as const satisfies OptionSpec;
 
 /**
  * Renders the slot tables after these steps, or only the one selected with --table, as text and as

@@ -1,13 +1,14 @@
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { type InputFile, openFor, sourceName } from '../../../commands/framework/input/input.js';
 import { namingOf } from '../../../commands/options/figure-names.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import { withPicture } from '../../../commands/options/picture.js';
+import { pictureOptions } from '../../../commands/options/picture.js';
 import { formatOf } from '../../../commands/options/specs/output.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
 import type { Answer } from '../../../report/answer.js';
 import { count, groupedCount } from '../../../support/text/count.js';
@@ -25,8 +26,8 @@ import { playStory } from '../story/play-story.js';
 import { readStory } from '../story/read-story.js';
 import { recordStory } from '../story/run-of.js';
 import type { Story, StoryOutcome } from '../story/story.js';
-import { messageFigure, messagesOption } from './figure.js';
-import { slotsAnswer, tableOption } from './slots.js';
+import { MESSAGES, messageFigure } from './figure.js';
+import { slotsAnswer, TABLE } from './slots.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
@@ -53,6 +54,32 @@ const RESULT = reportFields(
   'after.log',
 );
 
+const OPTIONS = {
+  steps: {
+    flags: '--steps',
+    description: 'show every step and the slots it changes',
+    group: 'output',
+    common: true,
+  },
+  slots: {
+    flags: '--slots',
+    description: 'draw the slot table at each stage',
+    group: 'diagram',
+    common: true,
+    whyIgnored: () => undefined,
+    conflicts: ['outcomes', 'reporter'],
+  },
+  table: TABLE,
+  messages: { ...MESSAGES, conflicts: ['slots'] },
+  outcomes: {
+    flags: '--outcomes',
+    description: 'list the values that can still be chosen, starting from the initial state',
+    group: 'output',
+  },
+  ...pictureOptions(FORMATS),
+  reporter: { ...REPORTER, conflicts: ['format'] },
+} as const satisfies OptionTable;
+
 export const declareStory: Declare = (replicate, context, toAction) => {
   const baseCommand = replicate
     .command('story', { isDefault: true })
@@ -61,31 +88,8 @@ export const declareStory: Declare = (replicate, context, toAction) => {
       'Plays a scripted Multi-Paxos scenario and narrates it slot by slot: what each leader ' +
         'knows and proposes, which values are chosen, and when they are executed.',
     )
-    .addArgument(pathArgument('<file>', 'story file, or - for standard input'))
-    .addOption(
-      option('--steps', 'show every step and the slots it changes', {
-        group: 'output',
-        common: true,
-      }),
-    )
-    .addOption(
-      option('--slots', 'draw the slot table at each stage', {
-        group: 'diagram',
-        common: true,
-        whyIgnored: () => undefined,
-      }).conflicts(['outcomes', 'reporter']),
-    )
-    .addOption(tableOption())
-    .addOption(messagesOption().conflicts('slots'))
-    .addOption(
-      option(
-        '--outcomes',
-        'list the values that can still be chosen, starting from the initial state',
-        { group: 'output' },
-      ),
-    );
-  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
-    .addOption(reporterOption().conflicts('format'))
+    .addArgument(pathArgument('<file>', 'story file, or - for standard input'));
+  withTable(withExamples(baseCommand, EXAMPLES), OPTIONS)
     .addHelpText('after', HELP)
     .action(
       toAction(RESULT, async (path, options) => {

@@ -1,18 +1,19 @@
 import { CommandError } from '../../../commands/framework/command-error.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import type { OptionSpec } from '../../../commands/framework/declare/option-spec.js';
 import { ONLY_FOR_FILES } from '../../../commands/framework/declare/subjects.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { openFile } from '../../../commands/framework/input/input.js';
 import { readTraceHeader } from '../trace/check.js';
 import type { TraceHeader } from '../trace/event.js';
 
-export function headerOption() {
-  return option(
-    '--header <file>',
-    'header file for a Raft log or Paxos trace; can map your own field names',
-    { group: 'log', common: ['trace'], path: 'input', ...ONLY_FOR_FILES },
-  );
-}
+export const HEADER = {
+  flags: '--header <file>',
+  description: 'header file for a Raft log or Paxos trace; can map your own field names',
+  group: 'log',
+  common: ['trace'],
+  path: 'input',
+  ...ONLY_FOR_FILES,
+} as const satisfies OptionSpec;
 
 /** The header that `--header` names. Throws CommandError. */
 export async function headerIn(

@@ -1,8 +1,8 @@
 import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option, pathArgument } from '../../../commands/framework/declare/option.js';
-import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
+import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
+import { InvalidValue, type OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import {
   DIAGNOSTICS,
   type ResultOf,
@@ -14,11 +14,10 @@ import { type InputFile, openFile } from '../../../commands/framework/input/inpu
 import { assertNoOutputAmong, JoinedLogs } from '../../../commands/framework/input/joined-input.js';
 import { otherCommand } from '../../../commands/framework/input/other-command.js';
 import { namingOf } from '../../../commands/options/figure-names.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import { withPicture } from '../../../commands/options/picture.js';
+import { pictureOptions } from '../../../commands/options/picture.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
-import type { Answer } from '../../../report/answer.js';
-import { withWarnings } from '../../../report/answer.js';
+import { type Answer, withWarnings } from '../../../report/answer.js';
 import { toInvalid } from '../../../support/input/diagnostic.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { MessagesChoice } from '../report/picture.js';
@@ -28,9 +27,9 @@ import { traceAnswer, traceWarnings } from '../report/trace-answer.js';
 import { traceSlots } from '../report/trace-slots.js';
 import { type TraceVerdict, verifyTrace } from '../trace/check.js';
 import { type RecordedTrace, recordTrace } from '../trace/recorded-trace.js';
-import { messageFigure, messagesOption } from './figure.js';
+import { MESSAGES, messageFigure } from './figure.js';
 import { slotsAnswer } from './slots.js';
-import { headerIn, headerOption, isRegularFile } from './trace-options.js';
+import { HEADER, headerIn, isRegularFile } from './trace-options.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   [
@@ -61,6 +60,33 @@ const RESULT: ResultOf = (answer) => {
   return { ...facts, excerpt: 'undecided' in report };
 };
 
+const OPTIONS = {
+  header: HEADER,
+  excerpt: {
+    flags: '--excerpt',
+    description: 'the Raft log starts in mid-run, so check only what its own lines decide',
+    group: 'log',
+    common: true,
+  },
+  parser: {
+    flags: '--parser <regex>',
+    description: 'regular expression for text logs, with a named group per field (repeatable)',
+    group: 'log',
+    multiple: 'repeated',
+    parse: eventPattern,
+  },
+  slots: {
+    flags: '--slots',
+    description: 'draw the slot table (the default figure for Raft)',
+    group: 'cluster',
+    common: true,
+    conflicts: ['reporter'],
+  },
+  messages: { ...MESSAGES, conflicts: ['slots'] },
+  reporter: REPORTER,
+  ...pictureOptions(FORMATS),
+} as const satisfies OptionTable;
+
 export const declareTrace: Declare = (replicate, context, toAction) => {
   const baseCommand = replicate
     .command('trace')
@@ -69,31 +95,8 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
       'Checks a log from your own Raft or Multi-Paxos implementation against the protocol rules, ' +
         'and reports the first event that violates one.',
     )
-    .addArgument(pathArgument('<files...>', 'a log, or one for each server; - for standard input'))
-    .addOption(headerOption())
-    .addOption(
-      option(
-        '--excerpt',
-        'the Raft log starts in mid-run, so check only what its own lines decide',
-        { group: 'log', common: true },
-      ),
-    )
-    .addOption(
-      option(
-        '--parser <regex>',
-        'regular expression for text logs, with a named group per field (repeatable)',
-        { group: 'log', multiple: 'repeated' },
-      ).argParser(collectParser),
-    )
-    .addOption(
-      option('--slots', 'draw the slot table (the default figure for Raft)', {
-        group: 'cluster',
-        common: true,
-      }).conflicts('reporter'),
-    )
-    .addOption(messagesOption().conflicts('slots'))
-    .addOption(reporterOption());
-  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
+    .addArgument(pathArgument('<files...>', 'a log, or one for each server; - for standard input'));
+  withTable(withExamples(baseCommand, EXAMPLES), OPTIONS)
     .addHelpText('after', HELP)
     .action(toAction(RESULT, (paths, options) => checkTraceFiles(context, paths, options)));
 };
@@ -155,13 +158,13 @@ function answerFor(given: TraceVerdict, logs: JoinedLogs, name: string): Answer 
 const SEVERAL_LOGS =
   'The logs were checked with "order":"servers", so only the order within each server counts.';
 
-function collectParser(source: string, before: readonly string[] = []): readonly string[] {
+function eventPattern(source: string): string {
   try {
     new RegExp(source);
   } catch (error) {
     throw new InvalidValue(`${(error as SyntaxError).message}.`);
   }
-  if (/\(\?<[^=!]/.test(source)) return [...before, source];
+  if (/\(\?<[^=!]/.test(source)) return source;
   throw new InvalidValue('Use named groups, such as (?<server>…) and (?<event>…).');
 }
 

@@ -1,11 +1,13 @@
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { perform } from '../../../commands/framework/host/perform.js';
 import { numberBetween } from '../../../commands/options/number.js';
-import { formatOption, outputOption, reporterOption } from '../../../commands/options/output.js';
+import { formatsAmong, OUTPUT } from '../../../commands/options/specs/output.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import type { Run } from '../../../model/events/run.js';
 import { quote } from '../../../support/text/json.js';
 import { type Checkpoint, patternOf } from '../pattern.js';
@@ -28,8 +30,14 @@ const CUT_EXAMPLES: readonly HelpExample[] = [
   ['Check the cut through two checkpoints', 'recover cut demo.run p0.1 p1.1'],
 ];
 
+const CUT_OPTIONS = {
+  format: formatsAmong(FORMATS),
+  reporter: { ...REPORTER, conflicts: ['format'] },
+  output: OUTPUT,
+} as const satisfies OptionTable;
+
 export const declareCut: Declare = (recover, context, toAction) => {
-  withExamples(runFileCommand(recover, 'cut'), CUT_EXAMPLES)
+  withTable(withExamples(runFileCommand(recover, 'cut'), CUT_EXAMPLES), CUT_OPTIONS)
     .summary('check whether a cut is consistent')
     .description(
       'Checks whether a cut is consistent, and lists orphan and in-transit messages. The cut ' +
@@ -39,9 +47,6 @@ export const declareCut: Declare = (recover, context, toAction) => {
       '<checkpoints...>',
       "checkpoints such as p0.2 (p0's second checkpoint), or their labels",
     )
-    .addOption(formatOption(FORMATS))
-    .addOption(reporterOption().conflicts('format'))
-    .addOption(outputOption())
     .addHelpText('after', CUT_HELP)
     .action(
       toAction(
@@ -92,8 +97,19 @@ const ZIGZAG_EXAMPLES: readonly HelpExample[] = [
   ['Check whether a checkpoint is useless', 'recover zigzag demo.run p0.1 --limit 3'],
 ];
 
+const ZIGZAG_OPTIONS = {
+  limit: {
+    flags: '--limit <paths>',
+    description: 'maximum number of paths to list',
+    group: 'search',
+    parse: numberBetween(1, MAX_PATHS),
+    default: 100,
+  },
+  ...CUT_OPTIONS,
+} as const satisfies OptionTable;
+
 export const declareZigzag: Declare = (recover, context, toAction) => {
-  withExamples(runFileCommand(recover, 'zigzag'), ZIGZAG_EXAMPLES)
+  withTable(withExamples(runFileCommand(recover, 'zigzag'), ZIGZAG_EXAMPLES), ZIGZAG_OPTIONS)
     .summary('list the zigzag paths between two checkpoints')
     .description(
       'Lists the zigzag paths from one checkpoint to another, or from a checkpoint back to ' +
@@ -104,14 +120,6 @@ export const declareZigzag: Declare = (recover, context, toAction) => {
       '<checkpoints...>',
       "one checkpoint or two, such as p0.2 (p0's second checkpoint), or their labels",
     )
-    .addOption(
-      option('--limit <paths>', 'maximum number of paths to list', { group: 'search' })
-        .argParser(numberBetween(1, MAX_PATHS))
-        .default(100),
-    )
-    .addOption(formatOption(FORMATS))
-    .addOption(reporterOption().conflicts('format'))
-    .addOption(outputOption())
     .addHelpText('after', ZIGZAG_HELP)
     .action(
       toAction(reportFields('paths', 'complete'), async (file, words, options) => {

@@ -1,15 +1,15 @@
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option, pathArgument } from '../../../commands/framework/declare/option.js';
+import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
+import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { assertDrawable } from '../../../commands/framework/output/figure-limits.js';
 import { namingOf } from '../../../commands/options/figure-names.js';
-import { reporterOption } from '../../../commands/options/output.js';
-import { withPicture } from '../../../commands/options/picture.js';
+import { pictureOptions } from '../../../commands/options/picture.js';
 import { formatOf } from '../../../commands/options/specs/output.js';
-import type { Picture } from '../../../draw/model/picture.js';
-import { namedCell } from '../../../draw/model/picture.js';
+import { REPORTER } from '../../../commands/options/specs/reporter.js';
+import { namedCell, type Picture } from '../../../draw/model/picture.js';
 import { FIGURE_FORMATS, PICTURE_FORMATS } from '../../../draw/output/formats.js';
 import { render } from '../../../draw/output/render.js';
 import type { NamedRun } from '../../../model/events/named-run.js';
@@ -32,7 +32,7 @@ import {
   recoverySlides,
 } from '../report/picture.js';
 import { shownNames } from '../report/row-names.js';
-import { withLogOptions } from './log-options.js';
+import { LOG_OPTIONS } from './log-options.js';
 import { type LoggedMessages, loggedMessages } from './logged-messages.js';
 import { crashedRun } from './names.js';
 import { RUN_FILE, readRunFiles } from './run-file.js';
@@ -72,43 +72,49 @@ const UNKNOWN_RECEIPT_NOTE =
   'this is the safe recovery line, because the replay stops at a receipt whose message the ' +
   'clocks do not identify; if that message is logged, add its line to --logged';
 
+const OPTIONS = {
+  ...LOG_OPTIONS,
+  crash: {
+    flags: '--crash <processes>',
+    description: 'crash exactly these processes at the end, such as p1,p2',
+    group: 'recovery',
+    multiple: 'set',
+    common: true,
+  },
+  logged: {
+    flags: '--logged <messages>',
+    description:
+      "messages logged by their receivers, such as m3,m5 (for a log: the receipts' lines)",
+    group: 'recovery',
+    multiple: 'set',
+    common: true,
+  },
+  steps: {
+    flags: '--steps',
+    description: 'draw one diagram per rollback step',
+    group: 'output',
+    common: true,
+  },
+  question: {
+    flags: '--question',
+    description: 'draw the run and its crashes, without the recovery line',
+    group: 'output',
+    conflicts: ['steps', 'reporter', 'json'],
+  },
+  ...pictureOptions(FORMATS),
+  reporter: { ...REPORTER, conflicts: ['format'] },
+} as const satisfies OptionTable;
+
 export const declareLine: Declare = (recoverCommand, context, toAction) => {
   const line = recoverCommand
     .command('line', { isDefault: true })
     .addArgument(pathArgument('<files...>', RUN_FILE));
-  const baseCommand = withExamples(withLogOptions(line), EXAMPLES)
+  const baseCommand = withExamples(line, EXAMPLES)
     .summary('find the recovery line after a crash')
     .description(
       'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
-    )
-    .addOption(
-      option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2', {
-        group: 'recovery',
-        multiple: 'set',
-        common: true,
-      }),
-    )
-    .addOption(
-      option(
-        '--logged <messages>',
-        "messages logged by their receivers, such as m3,m5 (for a log: the receipts' lines)",
-        {
-          group: 'recovery',
-          multiple: 'set',
-          common: true,
-        },
-      ),
-    )
-    .addOption(
-      option('--steps', 'draw one diagram per rollback step', { group: 'output', common: true }),
-    )
-    .addOption(
-      option('--question', 'draw the run and its crashes, without the recovery line', {
-        group: 'output',
-      }).conflicts(['steps', 'reporter', 'json']),
     );
-  withPicture(baseCommand, FORMATS)
-    .addOption(reporterOption().conflicts('format'))
+  withTable(baseCommand, OPTIONS)
     .addHelpText('after', HELP)
     .action(
       toAction(RESULT, async (paths, options) => {

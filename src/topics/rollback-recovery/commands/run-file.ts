@@ -1,6 +1,6 @@
 import type { Command } from '@commander-js/extra-typings';
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
-import { pathArgument } from '../../../commands/framework/declare/option.js';
+import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { exists } from '../../../commands/framework/host/files.js';
 import { type InputFile, openFor } from '../../../commands/framework/input/input.js';
@@ -14,11 +14,14 @@ import type { RecoveryCode } from '../codes.js';
 import { DECREASE_HINT } from '../format/log/entries.js';
 import { readRun } from '../format/read.js';
 import type { ParserSuggestion, ReadRun } from '../format/result.js';
-import { type LogFileOptions, logOptions, withLogOptions } from './log-options.js';
+import { LOG_OPTIONS, type LogFileOptions, logOptions } from './log-options.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */
 export function runFileCommand(recover: Command, name: string) {
-  return withLogOptions(recover.command(name).addArgument(pathArgument('<file>', RUN_FILE)));
+  return withTable(
+    recover.command(name).addArgument(pathArgument('<file>', RUN_FILE)),
+    LOG_OPTIONS,
+  );
 }
 
 export const RUN_FILE =

@@ -1,17 +1,15 @@
 import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
-import { option } from '../../../commands/framework/declare/option.js';
-import { InvalidValue } from '../../../commands/framework/declare/option-spec.js';
+import { withTable } from '../../../commands/framework/declare/option.js';
+import { InvalidValue, type OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { perform } from '../../../commands/framework/host/perform.js';
-import { withCompletions } from '../../../commands/options/completions.js';
 import { itemsOf } from '../../../commands/options/list.js';
 import { numberBetween, parseWholeNumber } from '../../../commands/options/number.js';
-import { formatOption, outputOption } from '../../../commands/options/output.js';
-import { themeOption } from '../../../commands/options/picture.js';
-import { formatOf } from '../../../commands/options/specs/output.js';
+import { DIAGRAM_OPTIONS } from '../../../commands/options/specs/diagram.js';
+import { formatOf, formatsAmong, OUTPUT } from '../../../commands/options/specs/output.js';
 import { type SvgOptions, svg } from '../../../draw/render/svg.js';
 import type { Answer } from '../../../report/answer.js';
 import { type ComparisonOptions, compare } from '../compare.js';
@@ -43,46 +41,66 @@ const RESULT = reportFields(
   'policies.dominoes',
 );
 
+const OPTIONS = {
+  policy: {
+    flags: '--policy <names>',
+    description: `policies to compare: ${ALL_POLICIES.join(', ')}`,
+    group: 'simulation',
+    multiple: 'set',
+    common: true,
+    parse: parsePolicies,
+    default: ALL_POLICIES,
+    defaultDescription: 'all',
+    completions: ALL_POLICIES,
+  },
+  processes: {
+    flags: '--processes <count>',
+    description: 'number of processes',
+    group: 'model',
+    common: true,
+    parse: numberBetween(1, MAX_PROCESSES),
+    default: 8,
+  },
+  messages: {
+    flags: '--messages <count>',
+    description: 'number of application messages',
+    group: 'simulation',
+    parse: numberBetween(0, MAX_MESSAGES),
+    default: 1000,
+  },
+  interval: {
+    flags: '--interval <events>',
+    description: "average number of events between a process's scheduled checkpoints",
+    group: 'simulation',
+    parse: numberBetween(1, MAX_MESSAGES),
+    default: 20,
+  },
+  crashes: {
+    flags: '--crashes <count>',
+    description: 'number of crashes to simulate',
+    group: 'simulation',
+    parse: numberBetween(0, MAX_CRASHES),
+    default: 100,
+  },
+  seed: {
+    flags: '--seed <number>',
+    description: 'random seed',
+    group: 'simulation',
+    parse: parseWholeNumber,
+    default: 1,
+  },
+  format: formatsAmong(FORMATS),
+  theme: DIAGRAM_OPTIONS.theme,
+  output: OUTPUT,
+} as const satisfies OptionTable;
+
 export const declareSimulate: Declare = (recover, context, toAction) => {
-  withExamples(recover.command('simulate'), EXAMPLES)
+  withTable(withExamples(recover.command('simulate'), EXAMPLES), OPTIONS)
     .summary('compare checkpointing policies on a random workload')
     .description(
       'Runs the same random workload under several checkpointing policies, crashes each run many ' +
         'times, and compares how far the processes roll back and how much work is lost.',
     )
-    .addOption(policyOption())
-    .addOption(
-      option('--processes <count>', 'number of processes', { group: 'model', common: true })
-        .argParser(numberBetween(1, MAX_PROCESSES))
-        .default(8),
-    )
-    .addOption(
-      option('--messages <count>', 'number of application messages', { group: 'simulation' })
-        .argParser(numberBetween(0, MAX_MESSAGES))
-        .default(1000),
-    )
-    .addOption(
-      option(
-        '--interval <events>',
-        "average number of events between a process's scheduled checkpoints",
-        { group: 'simulation' },
-      )
-        .argParser(numberBetween(1, MAX_MESSAGES))
-        .default(20),
-    )
-    .addOption(
-      option('--crashes <count>', 'number of crashes to simulate', { group: 'simulation' })
-        .argParser(numberBetween(0, MAX_CRASHES))
-        .default(100),
-    )
-    .addOption(
-      option('--seed <number>', 'random seed', { group: 'simulation' })
-        .argParser(parseWholeNumber)
-        .default(1),
-    )
-    .addOption(formatOption(FORMATS))
-    .addOption(themeOption())
-    .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
       toAction(RESULT, async ({ policy, theme, ...options }) => {
@@ -94,19 +112,6 @@ export const declareSimulate: Declare = (recover, context, toAction) => {
     );
 };
 
-function policyOption() {
-  const declared = option('--policy <names>', `policies to compare: ${ALL_POLICIES.join(', ')}`, {
-    group: 'simulation',
-    multiple: 'set',
-    common: true,
-  });
-  return withCompletions(
-    declared.argParser(parsePolicies).default(ALL_POLICIES, 'all'),
-    ALL_POLICIES,
-  );
-}
-
-/** Parses a list of policies, such as `coordinated,index-based`. */
 function parsePolicies(listed: string): PolicyName[] {
   return itemsOf(listed).map((name) => {
     const policy = ALL_POLICIES.find((it) => it === name);
