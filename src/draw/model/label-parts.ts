@@ -1,5 +1,6 @@
 import { FAILURE_SIGN } from '../../model/failures/omissions.js';
 import { SCRIPT_LETTERS } from '../../model/notation/math-alphabets.js';
+import { BoundedCache } from '../../support/collections/bounded-cache.js';
 import { visible } from '../../support/text/escape.js';
 import { ACCENTS, LOWERED, SIGNS, withoutCommands } from './math-characters.js';
 
@@ -21,10 +22,15 @@ export type LabelPart =
 
 /** Splits a label into symbols, such as `α_1^0`, `\hat{C}` and `p2`, and the text between them. */
 export function labelParts(label: string): readonly LabelPart[] {
+  return PARTS.get(label) ?? PARTS.set(label, parsedParts(label));
+}
+
+/** Layout measures every label many times. */
+const PARTS = new BoundedCache<string, readonly LabelPart[]>();
+
+function parsedParts(label: string): readonly LabelPart[] {
   const [, name, failures] = NAME_WITH_FAILURES.exec(label) ?? [];
   if (name && failures) return [...partsOf(name, SYMBOL_IN_FORMULA), ...partsOf(failures, PROCESS)];
-  // Layout measures every label many times, and most have no TeX.
-  if (!/[$\\]/.test(label)) return partsOf(visible(label), SYMBOL_IN_TEXT);
   return visible(label)
     .split(TEX)
     .flatMap((fragment, i) => {

@@ -1,3 +1,4 @@
+import { BoundedCache } from '../../support/collections/bounded-cache.js';
 import type { Figure, SimpleItem } from '../layout/figure.js';
 import { COLOURS, type ColourName, lookOf, lookWords } from '../layout/looks.js';
 import { decimal } from '../layout/plane.js';
@@ -25,6 +26,16 @@ export function paletteFor<Chosen extends Palette>(
  * still picture may depend on one.
  */
 export function styleAttributes(item: SimpleItem, stroke: number, palette: Palette): string {
+  const { kind, role, emphasis, isForCopier } = item;
+  const hasHead = kind === 'line' && item.head;
+  const key = `${kind} ${role} ${emphasis} ${hasHead} ${isForCopier} ${stroke} ${palette}`;
+  return ATTRIBUTES.get(key) ?? ATTRIBUTES.set(key, attributesOf(item, stroke, palette));
+}
+
+/** A figure has thousands of items, but only a few dozen looks. */
+const ATTRIBUTES = new BoundedCache<string, string>();
+
+function attributesOf(item: SimpleItem, stroke: number, palette: Palette): string {
   const { pen, fill, width = 1, dash, isBold } = lookOf(item);
   // Without the prefix, a page's rules for names such as `.value` would apply to the figure.
   const classes = lookWords(item).map((word) => `sv-${word}`);

@@ -1,3 +1,4 @@
+import { BoundedCache } from '../../support/collections/bounded-cache.js';
 import { packed, partWidth } from '../model/label.js';
 import { labelParts, splitLabel } from '../model/label-parts.js';
 import { arialWidth } from '../render/arial.js';
@@ -14,10 +15,18 @@ export function proseLines(words: string, width: number, size: number): readonly
  * The bound that `measure` gives for any font would leave a quarter of each line empty.
  */
 export function proseWidth(words: string, size: number): number {
+  return size * (WIDTHS.get(words) ?? WIDTHS.set(words, unitWidth(words)));
+}
+
+/** A layout tries several sizes, and a class's worksheets repeat their sentences. */
+const WIDTHS = new BoundedCache<string, number>();
+
+/** The width at font size 1. */
+function unitWidth(words: string): number {
   const parts = labelParts(words);
   const inFont = (widthOf: (plain: string) => number): number =>
     parts.reduce((sum, it) => sum + (it.kind === 'plain' ? widthOf(it.text) : partWidth(it)), 0);
-  return size * Math.max(inFont(arialWidth), inFont(texWidth));
+  return Math.max(inFont(arialWidth), inFont(texWidth));
 }
 
 /** The glyphs of Computer Modern by their width, in hundredths of the font size. */
