@@ -52,7 +52,7 @@ describe('the job for GitLab', () => {
 });
 
 describe('the command for scenarios', () => {
-  const recipe = blockAfter('`scenarios` _replays_');
+  const recipe = blockAfter('Then replay');
 
   beforeEach(() => {
     write('checks/too-fast.chain', blockAfter('## Replay scenarios'));

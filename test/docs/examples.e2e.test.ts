@@ -12,11 +12,11 @@ const OPTIONS = {
 };
 
 // An example with a wrong field still runs, and prints something. `npm run build` writes the types.
-test('the library’s examples pass type checking', () => {
+test('the examples of the library and of algorithms pass strict type checking', () => {
   const examples = new Map<string, string>(
-    ['docs', 'test/docs/transcripts']
+    ['docs', 'docs/more', 'test/docs/transcripts']
       .flatMap((folder) => readdirSync(ROOT + folder).map((page) => `${ROOT}${folder}/${page}`))
-      .filter((path) => /\/library[\w-]*\.md$/.test(path))
+      .filter((path) => /\/(?:library[\w-]*|more\/algorithms)\.md$/.test(path))
       .flatMap((path) => {
         const blocks = readFileSync(path, 'utf8').matchAll(/^```ts (\S+)\n([\s\S]*?)^```$/gm);
         return Array.from(blocks, ([, name, code]) => [`${path}/${name}`, code!] as const);
