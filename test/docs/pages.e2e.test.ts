@@ -49,16 +49,27 @@ test('the index links to every page', () => {
 });
 
 test('the changelog has at most 400 words for each version, apart from its upgrade steps', () => {
-  const upgradeTable = /^\| What changed .*\n(?:\|.*\n)+/gm;
   const upgradeList = /^### Upgrade steps\n\n(?:[- ] .*\n)+/gm;
-  const news = textOf('CHANGELOG.md').replace(upgradeTable, '').replace(upgradeList, '');
+  const news = textOf('CHANGELOG.md').replace(upgradeList, '');
   const versions = news.split(/^## /m);
   const isTooLong = (text: string) => text.split(/\s+/).length > 400;
   expect(versions.filter(isTooLong)).toEqual([]);
 });
 
+test('the changelog has no line of more than 100 characters, and no table', () => {
+  const lines = textOf('CHANGELOG.md').split('\n');
+  expect(lines.filter((line) => [...line].length > 100 || line.startsWith('|'))).toEqual([]);
+});
+
 describe('the README', () => {
   const readme = textOf('README.md');
+
+  test('repeats the time for the largest chain as the manual has measured it', () => {
+    const [, repeated] = /n=8 and f=6 [^.]*\[(.*)\]\(docs\/limits\.md/.exec(readme)!;
+    const rows = textOf('docs/limits.md').match(/^\| (?:Chain |`-n 8 -f 6`).*/gm)!;
+    const [headings, figures] = rows.map((row) => row.split('|').map((cell) => cell.trim()));
+    expect(repeated).toBe(figures![headings!.indexOf('`check`')]);
+  });
 
   test('has at most 1,850 words', () => {
     expect(wordsIn('README.md')).toBeLessThanOrEqual(1850);
