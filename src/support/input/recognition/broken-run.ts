@@ -2,13 +2,15 @@
 const EVENT = /^(?:[^!?]+[!?]|\[\w*\])$/;
 
 /**
- * Whether a text that no reader recognises is probably a broken run, because at least half of the
- * words after the first one on some line are events. This only chooses who explains the error.
+ * Whether a text that no reader recognises is probably a broken run, because it has several events
+ * on lines that consist mostly of them. This only chooses which reader explains the error.
  */
 export function resemblesRun(text: string): boolean {
-  return text.split('\n').some((line) => {
+  const events = text.split('\n').flatMap((line) => {
     const [, ...words] = line.replace(/#.*/, '').trim().split(/\s+/);
-    const events = words.filter((word) => EVENT.test(word));
-    return events.length > 0 && 2 * events.length >= words.length;
+    const own = words.filter((word) => EVENT.test(word));
+    return 2 * own.length >= words.length ? own : [];
   });
+  // A greeting or a short question looks like one event.
+  return events.length > 1;
 }

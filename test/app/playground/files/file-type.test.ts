@@ -10,6 +10,7 @@ test.each([
   ['run.txt', 'My run\np0: a! [] b?', 'run'],
   ['run.txt', 'Alice: a [] b?', 'run'],
   ['notes.txt', 'Is this the right answer?', undefined],
+  ['notes.txt', 'Hello world!', undefined],
   ['server.log', 'listening', undefined],
   ['package.json', '{"type":"module"}', undefined],
 ])('the file %s with the text %j has the type %s', (name, text, type) => {
