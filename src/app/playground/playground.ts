@@ -124,7 +124,7 @@ class Playground {
       this.#change(next, news);
     },
     offer: (label, accept) => this.#runner.status.offerOutput(label, accept),
-    refuse: (reason) => this.#runner.status.showRefusal(reason),
+    reject: (reason) => this.#runner.status.showRejection(reason),
   });
   readonly #options: OptionFields;
   readonly #runner: SessionRunner;

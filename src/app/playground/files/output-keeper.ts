@@ -14,7 +14,7 @@ export interface OutputPage {
   /** Shows a button next to the result. */
   offer(label: string, accept: () => void): void;
   /** Says, next to the result, why something was not done. */
-  refuse(reason: string): void;
+  reject(reason: string): void;
 }
 
 /** Saves the files that a command line writes, in its document and on the user's disk. */
@@ -61,7 +61,7 @@ export class OutputKeeper {
     // A change erases the steps to redo, so after Undo it waits for a request.
     const isWanted = this.#isRequested || !(session.holdsOutput || this.page.history().canRedo);
     if (plan.kind === 'too-large') {
-      this.page.refuse(plan.reason);
+      this.page.reject(plan.reason);
     } else if (isAgreed || (plan.kind === 'add' && isWanted)) {
       this.page.change(plan.next, savedNews(session, files));
     } else {
@@ -79,7 +79,7 @@ export class OutputKeeper {
     const unsaved = own ? [] : needed.filter(([, text]) => !this.#isSafe(text));
     if (unsaved.length > 0) {
       const names = list(unsaved.map(([path]) => path));
-      this.page.refuse(`The key of ${name} needs ${names}. Save or download that first.`);
+      this.page.reject(`The key of ${name} needs ${names}. Save or download that first.`);
       return;
     }
 

@@ -17,7 +17,7 @@ export class StatusLine {
   readonly #badge = h('p', { class: 'verdict', role: 'status' });
   readonly #progress = h('p', { class: 'progress' });
   readonly #failures = h('p', { class: 'failures' });
-  readonly #refusal = h('p', { class: 'refusal', role: 'alert' });
+  readonly #rejection = h('p', { class: 'rejection', role: 'alert' });
   readonly #output = h('p', { class: 'output' });
   readonly #button = textButton('', () => this.#act?.());
   readonly #offer = textButton('', () => this.#check?.(), {
@@ -29,7 +29,7 @@ export class StatusLine {
     { class: 'status row' },
     h('div', { class: 'outcome' }, this.#badge, this.#button, this.#offer),
     this.#failures,
-    this.#refusal,
+    this.#rejection,
     this.#output,
     this.#progress,
   );
@@ -49,8 +49,8 @@ export class StatusLine {
   }
 
   /** Says why the command's output was not saved or downloaded, until the status changes. */
-  showRefusal(reason: string): void {
-    fill(this.#refusal, reason);
+  showRejection(reason: string): void {
+    fill(this.#rejection, reason);
   }
 
   showWorking(words: string, stop: () => void): void {
@@ -81,7 +81,7 @@ export class StatusLine {
     this.#badge.className = `verdict ${kind}`;
     if (this.#badge.textContent !== words) fill(this.#badge, words);
     fill(this.#failures);
-    fill(this.#refusal);
+    fill(this.#rejection);
     fill(this.#output);
     fill(this.#progress);
     fill(this.#button, action?.[0]);
