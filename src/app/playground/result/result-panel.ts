@@ -14,7 +14,7 @@ const MIN_SCALE = 0.6;
 const MAX_LEADING_LINES = 10;
 
 /** Downloads one of the files that a command line has written. */
-export type Download = (evaluation: Evaluation, name: string, bytes: Uint8Array) => void;
+export type DownloadFile = (evaluation: Evaluation, name: string, bytes: Uint8Array) => void;
 
 /** Shows a command's report and its diagram. */
 export class ResultPanel {
@@ -24,7 +24,7 @@ export class ResultPanel {
   /** `open` is called with an algorithm that the reader wants to edit. */
   constructor(
     readonly open: (session: Session) => void,
-    readonly download: Download,
+    readonly download: DownloadFile,
   ) {}
 
   /** The maximum width of a diagram, in pixels. On a phone, the panel itself may be hidden. */
@@ -77,7 +77,7 @@ export class ResultPanel {
 }
 
 /** A button for each file that the command line has written, apart from hidden ones. */
-function downloadsOf(evaluation: Evaluation, download: Download): Child {
+function downloadsOf(evaluation: Evaluation, download: DownloadFile): Child {
   const buttons = [...(evaluation.written ?? [])]
     .filter(([path]) => !/(?:^|\/)\.[^./]/.test(path))
     .map(([path, bytes]) => {

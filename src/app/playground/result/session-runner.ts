@@ -17,7 +17,7 @@ import { exploreCommands } from './drawing.js';
 import { type Evaluation, evaluate, figureOf } from './evaluate.js';
 import { ExplorerDialog } from './explorer-dialog.js';
 import { commandsFor, focusOn } from './focus.js';
-import { type Download, ResultPanel } from './result-panel.js';
+import { type DownloadFile, ResultPanel } from './result-panel.js';
 import { StatusLine } from './status-line.js';
 
 /** What the site's playground adds to run Python. */
@@ -38,7 +38,7 @@ export interface ResultActions {
   shown(evaluation: Evaluation): void;
   /** Whether the document has the files that the command line has written. */
   isSaved(evaluation: Evaluation): boolean;
-  readonly download: Download;
+  readonly download: DownloadFile;
 }
 
 type Commands = ProgramInput['commands'];
