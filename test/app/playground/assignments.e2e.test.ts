@@ -133,6 +133,17 @@ test('a result says that the assignment is saved only once it is', async () => {
   expect(await visit.text(':focus')).toBe('Download hw.html');
 });
 
+test('editing the assignment of a downloaded worksheet keeps a copy of it', async () => {
+  const visit = await open(NO_FILES);
+  await enter(visit, SHEET);
+  const { text } = await visit.saved('Download hw.html');
+  await visit.page.locator('.cm-content').press('Control+End');
+  await visit.page.keyboard.insertText('x');
+
+  await visit.sees('it is kept as hw-2.assignment.json');
+  expect(await storedSheets(visit)).toContain(text);
+});
+
 test('a worksheet is withheld until its assignment may replace an edited one', async () => {
   const visit = await open(NO_FILES);
   await enter(visit, SHEET);

@@ -190,14 +190,19 @@ export class SourcePanel {
     this.editing.goToOpenEnd();
   }
 
+  /** The session on the screen, with whatever its document has recorded since it was shown. */
+  get #current(): Session {
+    return this.#history?.current ?? this.#session;
+  }
+
   #edit(text: string, isTyped: boolean): void {
-    const edited = withEdited(this.#session, { [this.editing.file]: text });
+    const edited = withEdited(this.#current, { [this.editing.file]: text });
     this.actions[isTyped ? 'type' : 'change'](edited);
   }
 
   #removeFile(): void {
     const { file } = this.editing;
-    this.actions.change(withoutFile(this.#session, file));
+    this.actions.change(withoutFile(this.#current, file));
     if (this.#history?.isSaved) this.editing.tell(`Removed ${file}. Undo brings it back.`);
   }
 
@@ -214,7 +219,7 @@ export class SourcePanel {
       );
     else if (Object.hasOwn(this.#session.files, name)) this.editing.tell(`${name} already exists.`);
     else {
-      this.actions.change(withRenamed(this.#session, this.editing.file, name));
+      this.actions.change(withRenamed(this.#current, this.editing.file, name));
       this.select(name);
     }
   }
