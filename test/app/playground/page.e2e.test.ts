@@ -284,7 +284,7 @@ thoroughTest(
   'tests an opened file, even if the command line was about a bundled algorithm',
   async () => {
     const visit = await open({ ...mine(MINE), line: 'refute floodset -n 3 -f 1' });
-    expect(await verdict(visit)).toBe('Proven');
+    expect(await verdict(visit)).toBe('refute floodset: proven');
     const file = { name: 'king.js', mimeType: 'text/plain', buffer: Buffer.from(MINE) };
     await visit.page.locator('[type=file]').setInputFiles(file);
     await expect
