@@ -20,8 +20,8 @@ function applied(text: string, { edits }: Fix): string {
 
 /** Checks that a fix does what its hint says, and returns whether it completes the proof. */
 async function expectWorks(text: string, { fix, hint = '', at }: Diagnostic): Promise<boolean> {
-  // No hint for a slip sends its author to another command.
-  expect(hint).not.toMatch(/sameview [a-z]/);
+  // No hint sends its author to another command, except to the induction for two crashes.
+  expect(hint).not.toMatch(text.includes('f=2') ? /sameview (?!new proof)[a-z]/ : /sameview [a-z]/);
   if (fix === undefined) return false;
   const edited = applied(text, fix);
   for (const { line, text } of fix.lines) expect(edited.split(/\r?\n/)[line - 1]).toBe(text);
