@@ -30,7 +30,7 @@ describe.each(Object.entries(FORMATS))('a worksheet in %s', (format, [write, cod
   const printed = (sheet: Worksheet, style: Partial<SheetStyle>) => {
     const text = write(sheet, { isSolved: false, paper: 'a4', ...style }).replace(blocks, '');
     const typed = Array.from(text.matchAll(code), ([, it]) =>
-      decodeHTML(it!).replace('\\symbol{126}', '~'),
+      decodeHTML(it!.replace(/<\/?kbd>/g, '')).replace('\\symbol{126}', '~'),
     );
     return { typed, words: text.replace(code, '') };
   };
