@@ -34,8 +34,9 @@ export async function hintsOnPage(stdin: string): Promise<string> {
 
 /** The hints in the page's editor, before and after "Find a fix". */
 export async function hintsInEditor(status: SourceStatus): Promise<string> {
-  const { hints = [], fault, findFix, plan } = status;
+  const { hints = [], fault, findFix, findCompletion, plan } = status;
   const next = await plan?.({ withLine: false });
   const goals = next ? describeNextStep(next) : [];
-  return [...hints, fault?.hint, (await findFix?.())?.hint, ...goals].join('\n');
+  const found = await (findFix ?? findCompletion)?.();
+  return [...hints, fault?.hint, found?.hint, ...goals].join('\n');
 }

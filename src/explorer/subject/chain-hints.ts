@@ -1,4 +1,4 @@
-import { planAfterHint } from '../../proof/advice/choose-advice.js';
+import { completionSearch, planAfterHint } from '../../proof/advice/choose-advice.js';
 import { diagnosisOf } from '../../proof/advice/diagnosis.js';
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
 import { describeNextStep } from '../../proof/next/describe.js';
@@ -21,7 +21,9 @@ export async function chainHints(
       return breakOffHint(checked);
     case 'unfinished': {
       const breakOff = breakOffHint(checked);
-      return breakOff.length > 0 ? breakOff : goalsHint(await planNextStep(checked));
+      const plan = breakOff.length > 0 ? breakOff : goalsHint(await planNextStep(checked));
+      const search = options.searchesFix === false ? undefined : completionSearch(checked);
+      return [...plan, (await search?.())?.hint ?? []].flat();
     }
     case 'rejected':
       return lackingHints(checked, options);

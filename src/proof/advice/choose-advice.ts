@@ -96,6 +96,20 @@ export async function firstErrorWithFix(
   return 'error' in advice ? advice.error : diagnosis.diagnostics[0];
 }
 
+/**
+ * Returns a search for an edit that completes a valid chain, which takes the place of its goals.
+ * Undefined if the chain is finished, or has a planner for its problem.
+ */
+export function completionSearch(
+  chain: CheckedChain,
+): (() => Promise<Diagnostic | undefined>) | undefined {
+  const request = { searchesFix: true, plans: 'goals' } as const;
+  if (chain.status !== 'unfinished' || !wantsUnavailablePlan(chain, request)) {
+    return undefined;
+  }
+  return async () => (await completionFor(chain, request))?.error;
+}
+
 /** Plans the open goals, and on request the next line, from the last valid execution. */
 async function continuationFor(
   chain: DiagnosedChain,

@@ -100,7 +100,11 @@ async function commandVerdict(line: string, stdin: string) {
 }
 
 const WITHOUT_MODEL = (await generated('-n 4 -f 2 --format proof')).replace(/^n=.*\n/m, '');
-const forEveryText = law([text], { numRuns: draws(2400), examples: [[WITHOUT_MODEL]] });
+const ALMOST_COMMIT =
+  'sameview/chain 3\nn=3 f=1 rounds=1 validity=commit uniform=1\n' +
+  '111 p2@1\n~p1 111 p2@1-p1\n~p0 111\n';
+const examples: [string][] = [[WITHOUT_MODEL], [ALMOST_COMMIT]];
+const forEveryText = law([text], { numRuns: draws(2400), examples });
 
 forEveryText('every interface gives the same verdict', async (stdin) => {
   const { word, shortfalls, exit, data, hints } = await commandVerdict('check -', stdin);

@@ -15,7 +15,7 @@ import { isSameSession, mayHaveSecrets, type Session } from '../../editor/store/
 import { rejectionOf } from '../../embedded-chain.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import { hintSentence } from '../../views/rejection-words.js';
-import { fill, h, set } from '../dom.js';
+import { type Child, fill, h, set } from '../dom.js';
 import type { AddressBar } from '../frame/address-bar.js';
 import { embeddedText } from '../frame/embedded.js';
 import type { Mode } from '../frame/page-frame.js';
@@ -226,7 +226,8 @@ export class EditPage implements Mode {
     if (signal.aborted) return;
     const { verdict, tone, words, hints = [], fault } = status;
     const sentences = [words ?? [], hints.map(hintSentence)].flat().join(' ');
-    fill(this.#status, h('p', { class: `verdict ${tone}` }, capitalize(verdict)), sentences);
+    const badge = h('p', { class: `verdict ${tone}` }, capitalize(verdict));
+    fill(this.#status, badge, sentences, this.#completionButton(status, signal));
     // A rejected proof has no chain to show.
     const hasLinks = verdict === 'rejected' && formatOf(this.#source) === 'chain';
     this.#leave.disabled = fault !== undefined && !hasLinks;
@@ -237,6 +238,23 @@ export class EditPage implements Mode {
     const place = { file: this.#editing.file, line: 1, column: 1, ...at };
     const message = (status.sentences ?? errorSentences(fault)).join(' ');
     this.#editing.mark([{ ...place, code, message, hint, findFix }]);
+  }
+
+  #completionButton({ findCompletion }: SourceStatus, signal: AbortSignal): Child {
+    const search = async (): Promise<void> => {
+      const found = await findCompletion?.();
+      if (signal.aborted) return;
+      if (found === undefined) {
+        this.#editing.tell('No small edit was found that completes this chain.');
+        return;
+      }
+
+      const { at, message, hint, fix } = found;
+      this.#editing.mark([
+        { file: this.#editing.file, line: 1, column: 1, ...at, message, hint, fix },
+      ]);
+    };
+    return findCompletion && textButton('Find a fix', search);
   }
 
   /** Shows the open goals. Returns a search for a fix that shows them too if it finds none. */

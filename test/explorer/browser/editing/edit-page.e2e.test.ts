@@ -276,3 +276,13 @@ test('the editor neither lists nor follows a document that the playground has ma
   expect(await editorText(visit)).toBe(mine);
   expect(await visit.page.getByLabel('Documents').isVisible()).toBe(false);
 });
+
+test('an unfinished chain for another problem gets the edit that completes it', async () => {
+  const model = 'sameview/chain 3\nn=3 f=1 rounds=1 validity=commit uniform=1\n';
+  const stdin = `${model}111 p2@1\n~p1 111 p2@1-p1\n~p0 111\n`;
+  const visit = await edit(`${await chromium.write('explore -', { stdin })}#edit`);
+  await visit.click('Find a fix');
+  await visit.click('Apply fix');
+  await hasStatus(visit, 'Accepted');
+  expect(await editorText(visit)).toContain('110 p2@1');
+});
