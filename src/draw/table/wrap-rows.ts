@@ -66,6 +66,13 @@ export function wrapRows(rows: readonly TableRow[], capacity: number): readonly 
   });
 }
 
+/** Whether two layouts of a table have the same cells on each line. */
+export function haveSameBreaks(a: readonly WrappedRow[], b: readonly WrappedRow[]): boolean {
+  const lineLengths = (rows: readonly WrappedRow[]): string =>
+    rows.flatMap((row) => row.lines.map(({ cells }) => cells.length)).join();
+  return lineLengths(a) === lineLengths(b);
+}
+
 /** The rows for lines of this capacity. A chain is split again instead of being wrapped. */
 export function rowsFor(table: ChainTable | ProofTable, capacity: number): readonly TableRow[] {
   const isCut = table.kind === 'chain-table' && capacity >= 2 && capacity < columnCount(table.rows);

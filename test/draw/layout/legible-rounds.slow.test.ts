@@ -20,11 +20,11 @@ const looks = fc.record({
 
 const widths = fc.option(fc.integer({ min: 295, max: 900 }), { nil: undefined });
 
-law([chains, fc.nat(130), fc.integer({ min: 1, max: 12 }), looks, widths], { numRuns: draws(150) })(
-  'in a strip, a round has 36 pt, and no bar touches its boundary and no cross an arrow',
+law([chains, fc.nat(130), fc.integer({ min: 2, max: 20 }), looks, widths], { numRuns: draws(150) })(
+  'in a question, a round has 36 pt, and no bar touches its boundary and no cross an arrow',
   (chain, from, links, options, width) => {
-    const strip = excerpt(chain, BigInt(from), BigInt(from + links));
-    const table = runToEnd(composeExcerpt(strip, 'strip', options));
+    const strip = excerpt(chain, BigInt(from), BigInt(Math.min(148, from + links)));
+    const table = runToEnd(composeExcerpt(strip, 'strip', { ...options, blankWitnesses: true }));
     const figure = layOutChain(table, { width, legend: false });
 
     expect(figure.width).toBeLessThanOrEqual((width ?? 900) + 0.01);
@@ -34,10 +34,35 @@ law([chains, fc.nat(130), fc.integer({ min: 1, max: 12 }), looks, widths], { num
   },
 );
 
+/** Lays out the first executions of the chain for two crashes in the width of an article. */
+function stripUpTo(last: bigint) {
+  const strip = excerpt(textbook({ n: 4, f: 2, rounds: 2 }), 0n, last);
+  return layOutChain(runToEnd(composeExcerpt(strip, 'strip', {})), { width: 460, legend: true });
+}
+
+test('wider rounds do not break a strip inside a detour, or move it onto a second page', () => {
+  const figure = stripUpTo(19n);
+  const frames = flattened(figure.items).flatMap((item) =>
+    item.kind === 'box' && item.role === 'edge' ? item.at.y : [],
+  );
+
+  const lineLengths = [...new Set(frames)].map((y) => frames.filter((top) => top === y).length);
+  expect(lineLengths).toEqual([4, 6, 6, 6, 2]);
+  expect(figure.height).toBeLessThan(733);
+});
+
+test('a strip whose rows have room for them gets rounds of 36 pt', () => {
+  const strip = excerpt(textbook({ n: 4, f: 2, rounds: 2 }), 0n, 19n);
+  const table = runToEnd(composeExcerpt(strip, 'strip', {}));
+  const figure = layOutChain(table, { width: 790, legend: false });
+
+  expect(Math.min(...roundWidths(figure))).toBeGreaterThanOrEqual(36);
+});
+
 test('if the two executions of a link are below each other, its ≠ is inside the figure', () => {
   const link = excerpt(textbook({ n: 7, f: 5, rounds: 5 }), 299n, 300n);
   const table = runToEnd(composeExcerpt(link, 'link', {}));
-  const figure = layOutChain(table, { width: 460, legend: false });
+  const figure = layOutChain(table, { width: 220, legend: false });
 
   const items = flattened(figure.items);
   const frames = items.flatMap((item) => (item.kind === 'box' && item.role === 'edge' ? item : []));
@@ -45,5 +70,5 @@ test('if the two executions of a link are below each other, its ≠ is inside th
   expect(new Set(frames.map(({ at }) => at.y)).size).toBe(2);
   expect(signs).not.toEqual([]);
   expect(Math.max(...signs.map(({ to }) => to.x))).toBeLessThan(figure.width);
-  expect(figure.width).toBeLessThanOrEqual(460.01);
+  expect(figure.width).toBeLessThanOrEqual(220.01);
 });
