@@ -14,6 +14,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
   ['Draw an execution of the one-round proof', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
   ['Draw a family of executions', 'draw "alpha_j^1" -n 4'],
+  ['Make slides of the proof for any n', 'draw -n any --format beamer -o proof.tex'],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Draw the proof for two crashes on one page', 'draw -n 4 -f 2 -o argument.svg'],
@@ -34,7 +35,8 @@ export const declare: Declare = (command, context, toAction) => {
         '[what...]',
         'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a ' +
           'family such as alpha_j^2 ' +
-          '(with -n), a chain in quotes, or a chain or proof file (- for standard input), ' +
+          '(with -n) or alpha_j^i (for any n), a chain in quotes, ' +
+          'or a chain or proof file (- for standard input), ' +
           'perhaps followed by names that it defines, or by a link between them',
       ),
     );

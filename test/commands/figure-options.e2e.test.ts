@@ -13,6 +13,7 @@ const COMMANDS: Record<KindName, string> = {
   detour: 'draw -n 4 -f 2 --detour',
   outline: 'draw -n 4 -f 2 --outline',
   argument: 'draw -n 4 -f 2',
+  general: 'draw -n any',
   ring: 'draw -n 3 -f 1 --failures byzantine',
   tree: 'valence floodset -n 3 -f 1',
   graph: 'graph -n 3 -f 1',

@@ -17,7 +17,7 @@ const GALLERY = [...PAGE.matchAll(ABOVE_PICTURE), ...PAGE.matchAll(IN_TABLE)].ma
 ]);
 
 test('the gallery has the figures of the lecture', () => {
-  expect(GALLERY).toHaveLength(12);
+  expect(GALLERY).toHaveLength(13);
 });
 
 test.each([

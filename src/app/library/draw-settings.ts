@@ -1,7 +1,9 @@
 import type { ModelSettings } from './settings.js';
 
 /** The options of `sameview draw`. In place of a flag such as `--no-legend`, pass `false`. */
-export interface DrawSettings extends Omit<ModelSettings, 'values'> {
+export interface DrawSettings extends Omit<ModelSettings, 'n' | 'values'> {
+  /** The number of processes. The families α^i, α_j^i and β_j^i can also be drawn for `any`. */
+  readonly n?: number | 'any' | undefined;
   /** The default is `text`. */
   readonly format?: 'text' | 'ascii' | 'svg' | 'tikz' | 'beamer' | 'mermaid' | undefined;
   /** Draws only this execution: its index, counted from 0, or its name. */

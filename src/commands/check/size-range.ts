@@ -92,7 +92,7 @@ export function faultCountOrRange(text: string): number | SizeRange {
 /** Parses a number of processes, or a range of them such as `3..20`. */
 export function processCountOrRange(text: string): number | SizeRange {
   const range = parseSizeRange(text);
-  return range ? validRange(range) : processCount(text);
+  return range ? validRange(range) : processCount(text, 'a range such as -n 3..8');
 }
 
 function validRange(range: SizeRange, limits?: SizeRange): SizeRange {

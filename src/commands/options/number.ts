@@ -1,3 +1,4 @@
+import { usageError } from '../framework/command-error.js';
 import { InvalidValue } from '../framework/declare/option-spec.js';
 
 /** A whole number, 0 or more. */
@@ -13,7 +14,10 @@ function assertWhole(text: string, digits: number): void {
 }
 
 /** Parses the number of processes. Zero is allowed here, because model validation reports it. */
-export function processCount(text: string): number {
+export function processCount(text: string, example = 'a number such as -n 4'): number {
+  if (text === 'any') {
+    throw usageError('only draw takes -n any', `use ${example}`);
+  }
   if (/^-\d+$/.test(text)) throw new InvalidValue('It must be at least 1.');
   return parseWholeNumber(text);
 }

@@ -139,6 +139,11 @@ export interface Diagram {
    * @internal
    */
   readonly hasOneSender?: boolean | undefined;
+  /**
+   * Set in a figure for any n, where two lines with dots between them are a range of processes.
+   * @internal
+   */
+  readonly hasRanges?: boolean | undefined;
   /** The word before the number of a round; default `round`. */
   readonly roundWord?: string | undefined;
   /**

@@ -14,6 +14,7 @@ import { mermaid, mermaidOutline, mermaidRing } from '../render/mermaid.js';
 import { text, textOutline, textRing } from '../render/text.js';
 import { asChain, type Detour, withDetourCaption } from '../table/detour.js';
 import { detourSlides, layOutDetour } from '../table/detour-figure.js';
+import { stepSlides } from '../table/step-slides.js';
 import { type ChainTable, type ProofTable, withTableCaption } from '../table/table.js';
 import { layOutChain, layOutProof } from '../table/table-figure.js';
 import { tableMermaid } from '../table/table-mermaid.js';
@@ -181,6 +182,12 @@ export const FIGURE_KINDS: FigureKinds<CoreFigure> = {
   },
   levels: { ...PROOF_TABLE, noun: 'the levels of a proof' },
   argument: { ...PROOF_TABLE, noun: 'the argument of a proof' },
+  general: {
+    ...PROOF_TABLE,
+    noun: 'a figure for any n',
+    shorter: 'use a larger --width',
+    slides: (it, room, { legend }) => stepSlides(it, room, legend),
+  },
 };
 
 export function kindOf(drawn: Drawable): FigureKind {

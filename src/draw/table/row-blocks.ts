@@ -49,7 +49,8 @@ export function rowBlocks(
   return all.with(-1, stack([all.at(-1)!, ...paragraph(row.remark, grid)], 2 * zoom, 'left'));
 }
 
-function beside(cells: Block, words: Block, x: number): Block {
+/** Puts words at `x`, to the right of some cells and centred on them. */
+export function beside(cells: Block, words: Block, x: number): Block {
   const height = Math.max(cells.height, words.height);
   const items = [group(cells.items), group(words.items, { x, y: (height - words.height) / 2 })];
   return { width: x + words.width, height, items };

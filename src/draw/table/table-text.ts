@@ -27,12 +27,15 @@ export function tableText(table: ChainTable | ProofTable, options: TextOptions):
   const grid = fitted.capacity < 2 ? { ...fitted, shape: undefined } : fitted;
   const prose = (words: string | undefined): readonly string[] => textLines(words, glyphs, width);
   const isListed = table.kind === 'levels';
-  const diagrams = ({ cells, lines }: WrappedRow): readonly string[] =>
+  // In a figure for any n, each row has its own processes.
+  const gridOf = (row: TableRow): TextGrid =>
+    table.kind === 'general' ? { ...grid, names: textGrid([row], glyphs, width).names } : grid;
+  const diagrams = (row: WrappedRow): readonly string[] =>
     grid.capacity < 2
-      ? text({ ...picture('', '', cells), notes: [] }, { ...options, legend: false })
+      ? text({ ...picture('', '', row.cells), notes: [] }, { ...options, legend: false })
           .trimEnd()
           .split('\n')
-      : lines.flatMap((it) => lineText(isListed ? { ...it, headings: [] } : it, grid));
+      : row.lines.flatMap((it) => lineText(isListed ? { ...it, headings: [] } : it, gridOf(row)));
   const body = wrapRows(rows, Math.max(2, grid.capacity)).map((row) => [
     ...prose(headingOf(row)),
     ...prose(row.explanation?.shown),
@@ -87,7 +90,7 @@ export function legendWords(
     ...(inputs.size > 0 ? [`${[...inputs].sort().join(',')} input`] : []),
     ...textLegend(diagrams, glyphs),
   ];
-  const symbols = { same: '╞═╡', notices: glyphs.text('≠') };
+  const symbols = { same: diagrams[0]?.hasRanges ? '=' : '╞═╡', notices: glyphs.text('≠') };
   const between = signsBetween(cells).map((it) => `${symbols[it]} ${MARK_NAMES[it]}`);
   return [...entries.map(glyphs.text), ...between];
 }

@@ -7,7 +7,7 @@ import { withoutChanges } from '../model/without-changes.js';
  * argument for any f, is a choice of rows for this one layout.
  */
 export interface Table {
-  readonly kind: 'chain-table' | 'levels' | 'argument';
+  readonly kind: 'chain-table' | 'levels' | 'argument' | 'general';
   readonly title: string;
   readonly description: string;
   /** What the table proves. It comes first, in bold. */
@@ -62,7 +62,7 @@ interface KeyAdditions {
 
 /** Selected steps of a proof, with a heading and an explanation for each row. */
 export interface ProofTable extends Table {
-  readonly kind: 'levels' | 'argument';
+  readonly kind: 'levels' | 'argument' | 'general';
   /** Says that the proof is a sketch, if it is one. The lead also starts with it. */
   readonly sketchNote?: string | undefined;
 }
@@ -121,6 +121,10 @@ export interface TableCell extends PictureCell {
   readonly isAnswer?: boolean | undefined;
   /** Whether only the name is shown, without a frame. This is for both ends of a short row. */
   readonly isNameOnly?: boolean | undefined;
+  /** Replaces the sign before the cell if executions are left out there, as in `≈⋯≈`. */
+  readonly ellipsis?: string | undefined;
+  /** The label of a brace to the right of the last two lines, which are a range of processes. */
+  readonly brace?: string | undefined;
   /** Whether the next row opens the step. */
   readonly isOpened?: boolean | undefined;
   /** Whether the step is a ≈ for which the author states no links. */

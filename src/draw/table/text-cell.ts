@@ -20,7 +20,7 @@ export function cellShape(diagrams: readonly Diagram[], glyphs: Glyphs): CellSha
     rows.every((it) => !it.dots && it.emphasis === 'plain') &&
     diagrams[0]!.columns.every((it) => it.kind === 'round') &&
     diagrams.every((it) => it.isSparse && it.marks.every(({ kind }) => kind !== 'decide'));
-  if (!isBrief) return undefined;
+  if (!isBrief && !diagrams[0]?.hasRanges) return undefined;
   return {
     value: rows.reduce((most, it) => Math.max(most, stringWidth(inputOf(it, glyphs))), 0),
     lanes: diagrams[0]!.columns.map((_, column) =>
@@ -32,11 +32,13 @@ export function cellShape(diagrams: readonly Diagram[], glyphs: Glyphs): CellSha
 /** The lines of a cell, between its two borders. */
 export function textCell(diagram: Diagram, shape: CellShape, glyphs: Glyphs): readonly string[] {
   const rounds = shape.lanes.map((width, column) => roundLines(diagram, column, width, glyphs));
-  return diagram.rows.map((row, y) => {
+  return diagram.rows.flatMap((row, y) => {
     const input = inputOf(row, glyphs);
     const mark = row.changed || row.omits?.changed ? glyphs.changed : ' ';
     const padding = ' '.repeat(shape.value - stringWidth(input));
-    return `│${input}${mark}${padding}${rounds.map((it) => it[y]).join('')}│`;
+    const line = `${input}${mark}${padding}${rounds.map((it) => it[y]).join('')}`;
+    const dots = row.dots ? [':'.padEnd(stringWidth(line))] : [];
+    return [line, ...dots].map((content) => `│${content}│`);
   });
 }
 

@@ -1,6 +1,7 @@
 import stringWidth from 'fast-string-width';
+import { itemAt } from '../../support/collections/item-at.js';
 import type { Diagram } from '../model/diagram.js';
-import { type PictureCell, symbolOf } from '../model/picture.js';
+import { symbolOf } from '../model/picture.js';
 import { Canvas } from '../render/canvas.js';
 import type { Glyphs } from '../render/glyphs.js';
 import { wordsOf, wrapped } from '../render/text.js';
@@ -70,8 +71,8 @@ export function textLines(
   return words ? wrapped(wordsOf(glyphs.text(words)), ' ', width) : [];
 }
 
-function signText({ relation }: PictureCell, glyphs: Glyphs): string {
-  const { sign = '', witness = '' } = relation ? symbolOf(relation) : {};
+function signText({ relation, ellipsis }: TableCell, glyphs: Glyphs): string {
+  const { sign = ellipsis ? '…' : '', witness = '' } = relation ? symbolOf(relation) : {};
   return glyphs.text(sign) + glyphs.text(witness);
 }
 
@@ -93,18 +94,22 @@ function cellLines({ column, cells }: TableLine, grid: TextGrid): readonly strin
   const canvas = new Canvas();
   const centre = (x: number, room: number, y: number, words: string): void =>
     canvas.put(Math.max(0, x + Math.floor((room - stringWidth(words)) / 2)), y, words);
-  for (const [y, name] of grid.names.entries()) canvas.put(column * pitch, top + y, name);
+  // The dots of a range have a line of their own.
+  const briefLine = (row: number): number =>
+    row + itemAt(cells, 0).diagram.rows.filter(({ dots }, y) => dots && y < row).length;
+  for (const [y, name] of grid.names.entries())
+    canvas.put(column * pitch, top + briefLine(y), name);
   for (const [i, cell] of cells.entries()) {
     const { band, differ = [], same = [] } = cell;
     const x = grid.left + (column + i) * pitch;
     for (const [y, line] of titleOf(cell).toReversed().entries())
       centre(x, width, top - 1 - y, line);
     centre(x - gap, gap, top - 1, signText(cell, glyphs));
-    const lines = diagramLines(cell.diagram, grid);
+    const lines = withBrace(diagramLines(cell.diagram, grid), cell, grid);
     for (const [y, line] of lines.entries()) canvas.put(x, top + y, line);
     // A full diagram has a header, and a free line between two processes.
     const lineOf = (row: number): number =>
-      top + (grid.shape ? row : lines.length + 1 - 2 * (cell.diagram.rows.length - row));
+      top + (grid.shape ? briefLine(row) : lines.length + 1 - 2 * (cell.diagram.rows.length - row));
     const inset = grid.shape ? -1 : 0;
     if (band !== undefined)
       canvas.put(x - gap + inset, lineOf(band), `╞${'═'.repeat(gap - 2 - 2 * inset)}╡`);
@@ -112,6 +117,16 @@ function cellLines({ column, cells }: TableLine, grid: TextGrid): readonly strin
     for (const row of differ) centre(x - gap, gap, lineOf(row), glyphs.text('≠'));
   }
   return canvas.lines();
+}
+
+/** Adds a cell's brace to the right of its last range, which takes three lines. */
+function withBrace(
+  lines: readonly string[],
+  { brace }: TableCell,
+  grid: TextGrid,
+): readonly string[] {
+  const parts = brace ? ['┐', `├${grid.glyphs.text(brace)}`, '┘'] : [];
+  return lines.map((line, y) => line + (parts[y - lines.length + parts.length] ?? ''));
 }
 
 function roundLines({ cells }: TableLine, { shape, names, left }: TextGrid): readonly string[] {

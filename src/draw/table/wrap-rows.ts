@@ -113,7 +113,9 @@ function partsOf({ cells }: TableRow, capacity: number): readonly (readonly Tabl
   const cut = (i: number): number => Math.ceil((i * count) / length);
   return Array.from({ length }, (_, i) => {
     const part = cells.slice(cut(i), cut(i + 1) + shared);
-    return i === 0 || !isLinked ? part : part.with(0, withoutStep(part[0]!));
+    const first = itemAt(part, 0);
+    const start = isLinked ? withoutStep(first) : { ...first, ellipsis: undefined };
+    return i === 0 ? part : part.with(0, start);
   });
 }
 

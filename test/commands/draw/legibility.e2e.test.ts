@@ -25,6 +25,7 @@ const COMMANDS: Record<KindName, readonly string[]> = {
     'recover examples/starters/domino.run --steps',
     `replicate ${STORY} --messages all`,
   ],
+  general: ['draw -n any', 'draw alpha^i', 'draw alpha_j^i', 'draw beta_j^i'],
   detour: ['draw -n 4 -f 2 --detour'],
   outline: ['draw -n 4 -f 2 --outline', 'draw -n 6 -f 4 --outline'],
   argument: ['draw -n 4 -f 2', 'draw -n 5 -f 3', 'draw -n 6 -f 4', 'draw -n 10 -f 5'],

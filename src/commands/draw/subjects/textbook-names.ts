@@ -16,6 +16,7 @@ import type { Context } from '../../framework/host/context.js';
 import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { asChainOptions, impliedProcesses, modelOf } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
+import { generalFamily } from '../general-figure.js';
 import type { DrawRequest, ProofRequest } from '../request.js';
 import { familyIn, type ListSubject } from './subject.js';
 
@@ -45,7 +46,9 @@ export function readTextbookNames(
   const steps = members.map(({ pattern, variables }, i): NumberedStep => {
     const resolved = resolvePattern(pattern, model, 0, variables);
     if (resolved.kind === 'no-execution') {
-      throw usageError(resolved.message, resolved.hint);
+      const hasGeneralFigure = generalFamily(formatPattern(pattern)) !== undefined;
+      const alternative = hasGeneralFigure ? ', or draw the general case with -n any' : '';
+      throw usageError(resolved.message, resolved.hint && resolved.hint + alternative);
     }
 
     const name = formatPattern(pattern, { ...modelValues(model), ...variables });

@@ -23,7 +23,7 @@ export const SIZE_OPTIONS = {
     flags: '-n, --processes <count>',
     description: 'number of processes',
     field: 'processes',
-    parse: processCount,
+    parse: (text: string) => processCount(text),
   },
   f: {
     ...SIZE,

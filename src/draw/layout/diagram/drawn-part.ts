@@ -72,11 +72,11 @@ export function isInFramedColumn({ violation, marks }: Diagram, { at }: Mark): b
 
 /** Whether the rounds have so many messages that they would hide the lost ones. */
 export function isCrowded(diagram: Diagram): boolean {
-  const { rows, arrows, isSparse } = diagram;
+  const { rows, arrows, isSparse, hasRanges = false } = diagram;
   if (isSparse || !hasRounds(diagram)) {
     return false;
   }
-  return rows.length > 7 && arrows.length > 3 * rows.length;
+  return hasRanges || (rows.length > 7 && arrows.length > 3 * rows.length);
 }
 
 /** Returns the role of a message's line, which selects its colour and its dashes. */

@@ -92,11 +92,11 @@ function labelEmphasis({ lit, emphasis }: Row): Emphasis {
 
 /** Draws three dots between an input and the next one. */
 function ellipsisBelow(
-  { rowHeight, metrics: { discRadius } }: Geometry,
+  { rowHeight, diagram, metrics: { discRadius } }: Geometry,
   input: Point,
 ): readonly Item[] {
   const gapBetweenInputs = rowHeight - 2 * discRadius;
   const spacing = Math.min(0.45 * discRadius, gapBetweenInputs / 4);
   const centres = [-spacing, 0, spacing].map((down) => moved(input, 0, rowHeight / 2 + down));
-  return centres.map((centre) => symbols.dot(centre, discRadius / 8));
+  return centres.map((centre) => symbols.dot(centre, discRadius / (diagram.hasRanges ? 5.5 : 8)));
 }
