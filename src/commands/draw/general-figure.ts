@@ -1,9 +1,8 @@
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { formatName } from '../../model/notation/pattern.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
-import { hasBlanks } from '../../report/figure-content/hidden-parts.js';
 import type { GeneralFigure } from '../../report/figure-content/table/general-proof.js';
-import { type CommandError, usageError } from '../framework/command-error.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { exists } from '../framework/host/files.js';
 import { redirectedProof } from '../proof/standard-input.js';
@@ -42,7 +41,10 @@ export async function chooseGeneralFigure(
   }
   const [option] = Object.entries(optionsWithNumbers(request)).find(([, isUsed]) => isUsed) ?? [];
   if (option !== undefined) {
-    throw needsNumber(option);
+    throw usageError(
+      `${option} needs a number of processes`,
+      'give one, such as -n 4; a figure for any n shows consensus with one crash in one round',
+    );
   }
   return family ?? 'proof';
 }
@@ -60,16 +62,11 @@ function optionsWithNumbers(request: DrawRequest): Record<string, boolean> {
     [`--strategy ${strategy}`]: strategy !== 'textbook',
     'a part of the chain (--at, --link or --strip)': selection !== undefined,
     [figure === 'animation' ? '--animate' : `--${figure}`]: figure !== undefined,
-    'a figure with blanks': hasBlanks(style) || style.blank === true,
-    'a highlighted view': request.highlight !== undefined,
+    '--blank': style.blank === true,
+    '--blank-executions': style.blankExecutions !== undefined,
+    '--blank-witnesses': style.blankWitnesses === true,
+    '--highlight': request.highlight !== undefined,
     '--process-names': style.processNames !== undefined,
-    Mermaid: request.format === 'mermaid',
+    '--format mermaid': request.format === 'mermaid',
   };
-}
-
-function needsNumber(option: string): CommandError {
-  return usageError(
-    `${option} needs a number of processes`,
-    'give one, such as -n 4; a figure for any n shows consensus with one crash in one round',
-  );
 }
