@@ -9,7 +9,7 @@ export interface SavedTable {
 }
 
 export interface SavedRow {
-  /** The line on which the row ends. */
+  /** The line on which the row starts. */
   readonly line: number;
   readonly cells: readonly string[];
 }
@@ -22,6 +22,20 @@ export function rowFault(row: SavedRow | undefined, message: string, hint?: stri
   return invalid('format.schema', { line: row?.line ?? 1, column: 1 }, message, hint);
 }
 
+/** Rejects a table because of one of its cells. Columns count from 0. */
+export function cellFault(row: SavedRow, column: number, message: string, hint?: string): Invalid {
+  return invalid('format.schema', { line: lineOfCell(row, column), column: 1 }, message, hint);
+}
+
+/** Returns the line on which a cell starts. Past the last cell, that is the row's last line. */
+export function lineOfCell({ line, cells }: SavedRow, column: number): number {
+  return line + lineBreaksIn(cells.filter((_, index) => index < column));
+}
+
+export function lineBreaksIn(cells: readonly string[]): number {
+  return cells.join('').split('\n').length - 1;
+}
+
 /**
  * Rejects the first cell that spans lines, among those that `isSuspect` selects. A quotation mark
  * that is never closed extends its cell to the next one in the file, and so swallows rows.
@@ -30,14 +44,15 @@ export function openQuoteFault(
   rows: readonly SavedRow[],
   isSuspect: (cell: string, column: number) => boolean,
 ): Invalid | undefined {
-  for (const { line, cells } of rows) {
-    const column = cells.findIndex((cell, i) => cell.trim().includes('\n') && isSuspect(cell, i));
+  for (const row of rows) {
+    const column = row.cells.findIndex(
+      (cell, i) => cell.trim().includes('\n') && isSuspect(cell, i),
+    );
     if (column < 0) continue;
 
-    const laterLines = cells.slice(column).join('').split('\n').length - 1;
     return invalid(
       'format.syntax',
-      { line: line - laterLines, column: 1 },
+      { line: lineOfCell(row, column), column: 1 },
       `the quotation mark in column ${column + 1} is not closed on this line`,
       'add the closing quotation mark, or remove the line break from the cell',
     );

@@ -1,6 +1,6 @@
 import type { Invalid } from '../../../../support/input/diagnostic.js';
 import { quote } from '../../../../support/text/json.js';
-import { rowFault } from '../../class/table.js';
+import { cellFault, rowFault } from '../../class/table.js';
 import type { Assignment } from '../../grading/assignment.js';
 import { type Gradebook, maxPoints, type StudentGrades } from '../../grading/gradebook.js';
 import { pointsIn } from '../../points.js';
@@ -21,7 +21,9 @@ export function withOverrides(book: Gradebook, table: MatchedTable): Gradebook |
   const edited = new Map<StudentGrades, StudentGrades>();
   for (const matched of table.matches) {
     const { row, student } = matched;
-    const fault = student ? editFault(matched, assignment) : unmatchedRowFault(matched, book);
+    const fault = student
+      ? editFault(matched, table, assignment)
+      : unmatchedRowFault(matched, book);
     if (fault) {
       return fault;
     }
@@ -63,12 +65,17 @@ function withEdits(
 }
 
 /** Rejects edits that do not fit the assignment, whose parts and points may have changed. */
-function editFault({ row, edits }: MatchedRow, assignment: Assignment): Invalid | undefined {
+function editFault(
+  { row, edits }: MatchedRow,
+  { headers }: MatchedTable,
+  assignment: Assignment,
+): Invalid | undefined {
   const maxima = new Map(assignment.parts.map(({ name, points }) => [name, points]));
   const orphan = [...edits.parts.keys()].find((name) => !maxima.has(name));
   if (orphan !== undefined) {
     const message = `${quote(orphan)} has manual points, but the assignment has no such part`;
-    return rowFault(row.source, message, "rename the column to the part's name, or clear the cell");
+    const hint = "rename the column to the part's name, or clear the cell";
+    return cellFault(row.source, headers.indexOf(orphan), message, hint);
   }
 
   const scores = [
@@ -84,7 +91,8 @@ function editFault({ row, edits }: MatchedRow, assignment: Assignment): Invalid 
     if (cell !== '' && (pointsIn(cell) === undefined || edit > maximum)) {
       const range = Number.isFinite(maximum) ? ` from 0 to ${maximum}` : '';
       const message = `${name} must be a number${range}, not ${quote(cell)}`;
-      return rowFault(row.source, message, 'correct the cell, or clear it to recompute it');
+      const hint = 'correct the cell, or clear it to recompute it';
+      return cellFault(row.source, headers.indexOf(name), message, hint);
     }
   }
   return undefined;

@@ -1,6 +1,6 @@
 import type { Invalid } from '../../../../support/input/diagnostic.js';
 import { quote } from '../../../../support/text/json.js';
-import { rowFault } from '../../class/table.js';
+import { cellFault } from '../../class/table.js';
 import type { Assignment } from '../../grading/assignment.js';
 import { pointsIn } from '../../points.js';
 import { COMPUTED_COLUMN, HEADERS } from '../grade-table.js';
@@ -19,14 +19,14 @@ export function renamedColumnFault(
   const missing = parts.map(({ name }) => name).filter((name) => !table.partColumns.includes(name));
 
   for (const part of missing) {
-    for (const { title, cells } of possibleColumnsOf(part, table)) {
+    for (const { title, index, cells } of possibleColumnsOf(part, table)) {
       const row = cells.find(
         ({ text, computed }) => editedPoints(text, computed) !== undefined,
       )?.row;
       if (row !== undefined) {
         const message = `the column ${quote(part)} is missing, and ${quote(title)} has its edits`;
         const hint = `rename it back to ${quote(part)}, or add an empty column with that title`;
-        return rowFault(row.source, message, hint);
+        return cellFault(row.source, index, message, hint);
       }
     }
   }
