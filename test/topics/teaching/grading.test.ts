@@ -184,7 +184,7 @@ test('the report ends with points per exercise, frequent mistakes and equal answ
   const { stdout } = await graded(THREE);
   expect(stdout).toContain('answer1  mean 0.33 of 1  1 of 3 correct  2 distinct answers');
   expect(stdout).toMatch(
-    /mistakes:\n {2}3× {2}answer2.*\n {2}2× {2}answer1 {2}the witness can distinguish/,
+    /mistakes:\n {2}3× {2}answer2.*\n {2}2× {2}answer1 {2}link 1, .*: p1 can distinguish/,
   );
   expect(stdout).toContain('Identical wrong answers:\n  answer1  bob and cem\n\n');
   expect(stdout).not.toContain('salt');

@@ -1,7 +1,4 @@
 import { addToGroup, groupBy } from '../../../support/collections/groups.js';
-import type { CodeTable } from '../../../support/input/codes.js';
-import { CODES } from '../../algorithms/reported-codes.js';
-import { TEACHING_CODES } from '../codes.js';
 import { type Grade, pointsOf, proposedPoints } from '../grading/grade.js';
 import {
   type Gradebook,
@@ -85,24 +82,18 @@ export function summaryOf({ assignment, students }: Gradebook, nameOf: NameOf = 
   return {
     parts: parts.map(({ entries, ...part }) => ({ ...part, ...pointStatistics(entries) })),
     mistakes: wrong
-      .flatMap(({ part, entries }) =>
-        groupStudents(entries, mistakesOf).map(([mistake, authors]) => ({
-          part,
-          mistake,
-          students: authors.length,
-        })),
-      )
+      .flatMap(({ part, entries }) => countMistakes(entries).map((it) => ({ part, ...it })))
       .sort((a, b) => b.students - a.students),
     /** The students whose algorithms fail a test in the same way. */
     equalFailures: wrong
       .flatMap(({ part, entries }) =>
-        groupStudents(entries, (it) => (it.tests ? mistakesOf(it) : [])).map(
-          ([failure, authors]) => ({
-            part,
-            failure,
-            students: authors,
-          }),
-        ),
+        groupStudents(entries, (it) =>
+          it.tests ? mistakesOf(it).map(({ message }) => message) : [],
+        ).map(([failure, authors]) => ({
+          part,
+          failure,
+          students: authors,
+        })),
       )
       .sort((a, b) => b.students.length - a.students.length),
     /** Correct answers are often identical, so only identical wrong ones are of interest. */
@@ -139,10 +130,26 @@ function pointStatistics(entries: readonly Entry[]) {
   };
 }
 
-const MEANINGS: CodeTable = { ...CODES, ...TEACHING_CODES };
+/**
+ * Counts the students who make each kind of mistake. Messages name executions, which differ between
+ * variants, so the most common message stands for its kind.
+ */
+function countMistakes(entries: readonly Entry[]): { mistake: string; students: number }[] {
+  const mistakes = entries.flatMap(({ grade }) => mistakesOf(grade));
+  return [...groupBy(mistakes, ({ kind }) => kind).values()].map((group) => {
+    const byMessage = [...groupBy(group, ({ message }) => message)];
+    const [message] = byMessage.reduce((a, b) => (b[1].length > a[1].length ? b : a));
+    const mistake = byMessage.length > 1 ? `for example, ${message}` : message;
+    return { mistake, students: group.length };
+  });
+}
 
-function mistakesOf({ mistakes, faults }: Grade): readonly string[] {
-  return mistakes ?? faults('few').map(({ code }) => (MEANINGS[code] ?? code).split(':')[0]!);
+/** Returns an answer's first mistake of each kind, in the words of the student's row. */
+function mistakesOf({ mistakes, faults }: Grade): readonly { kind: string; message: string }[] {
+  const all =
+    mistakes?.map((message) => ({ kind: message, message })) ??
+    faults('few').map(({ code, message }) => ({ kind: code, message }));
+  return [...groupBy(all, ({ kind }) => kind).values()].flatMap((group) => group.slice(0, 1));
 }
 
 /** The students for each key. */
