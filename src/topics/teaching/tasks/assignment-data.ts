@@ -19,17 +19,22 @@ export interface AssignmentData {
   readonly version: 1 | 2;
   /** Missing only if there is a worksheet. */
   readonly title?: string | undefined;
-  readonly worksheet?: (SavedSheet & ExercisesInVersion1) | undefined;
+  readonly worksheet?: (SavedSheet & SavedExam & ExercisesInVersion1) | undefined;
   readonly first?: number;
   readonly hints?: FeedbackHints;
   readonly parts: readonly TaskEntry[];
 }
 
+interface SavedExam {
+  /** The output that has the format `exam`, relative to the assignment file. */
+  readonly exam?: string | undefined;
+}
+
 /** Version 1 lists its exercises in `worksheet`, and they come before all parts. */
 interface ExercisesInVersion1 {
-  readonly exercises?: readonly ExerciseName[];
-  readonly count?: number;
-  readonly points?: readonly number[];
+  readonly exercises?: readonly ExerciseName[] | undefined;
+  readonly count?: number | undefined;
+  readonly points?: readonly number[] | undefined;
 }
 
 export type TaskEntry = ExerciseEntry | PartData;

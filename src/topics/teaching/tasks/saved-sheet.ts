@@ -67,6 +67,11 @@ const ALL_FIELDS: Readonly<Record<keyof SavedSheet, object>> = {
 
 export const POINTS = { type: 'number', minimum: 0, exclusiveMaximum: 10_000 } as const;
 
+const EXAM_PATH = {
+  ...NON_EMPTY_TEXT,
+  description: 'The output that is printed in the format "exam", relative to this file.',
+};
+
 const ONLY_VERSION_1 = { description: 'Only in version 1. Version 2 has this in "parts".' };
 
 const VERSION_1_FIELDS = {
@@ -85,7 +90,7 @@ export const savedSheetSchema = {
   description:
     'The options of "sameview worksheet", which writes this field. Keep it ' +
     'from students, because it is enough to print the solution.',
-  properties: { ...ALL_FIELDS, ...VERSION_1_FIELDS },
+  properties: { ...ALL_FIELDS, exam: EXAM_PATH, ...VERSION_1_FIELDS },
   required: ['seed', 'edition', 'processes', 'faulty'],
   additionalProperties: false,
 } as const;

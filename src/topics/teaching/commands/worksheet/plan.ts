@@ -47,7 +47,7 @@ export async function planHandout(
     await assertKeysApart(files, written, handout.recipients);
   }
 
-  const notes = notesOn(handout.source.list, handout.variants, request);
+  const notes = notesOn(handout.source, handout.variants, request);
   return {
     documents,
     notes: isExam ? [...notes, secrecyNote(documents)] : notes,
