@@ -4,7 +4,14 @@ import type { Submission } from '../submissions/submission.js';
 import { finderOf } from './matching.js';
 import type { Roster } from './roster.js';
 import { foldCase, type Student } from './student.js';
-import { cellOf, openQuoteFault, rowFault, type SavedRow, type SavedTable } from './table.js';
+import {
+  cellFault,
+  cellOf,
+  openQuoteFault,
+  rowFault,
+  type SavedRow,
+  type SavedTable,
+} from './table.js';
 
 /** The instructor's decisions on who wrote a submission. Undefined means no one on the roster. */
 export type AuthorOverrides = ReadonlyMap<Submission, Student | undefined>;
@@ -69,7 +76,7 @@ export function withKnownAuthors(file: AuthorsFile): AuthorsFile | Invalid {
     return file;
   }
   const hint = `write a student number, a login or a full name, or ${NO_ONE} for no one`;
-  return rowFault(unknown.row, unknownAuthorText(unknown), hint);
+  return cellFault(unknown.row, file.columns.student, unknownAuthorText(unknown), hint);
 }
 
 /**

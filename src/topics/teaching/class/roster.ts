@@ -14,6 +14,7 @@ import {
 } from './platforms.js';
 import type { Student } from './student.js';
 import {
+  cellFault,
   cellOf,
   dialectFor,
   MAX_STUDENTS,
@@ -78,7 +79,7 @@ export function rosterOf(
     it.number !== undefined || !layout?.otherRows?.test(it.name);
   const entries = all.filter(isEnrolled);
   if (entries.length === 0) return rowFault(headerRow, 'there are no students below this header');
-  const fault = firstFault(entries, fields.length);
+  const fault = firstFault(entries, fields);
   if (fault) return fault;
   const findEarlier = finderOf(earlier?.students ?? []);
   let highest = Math.max(earlier?.variants ?? 0, ...entries.map((it) => Number(it.variant ?? 0)));
@@ -225,11 +226,11 @@ function entryOf(row: SavedRow, fields: readonly (RosterField | undefined)[]) {
 
 function firstFault(
   entries: readonly (Student & { readonly row: SavedRow; readonly variant: string | undefined })[],
-  width: number,
+  fields: readonly (RosterField | undefined)[],
 ): Invalid | undefined {
   const lines = new Map<string, number>();
   for (const { row, name, number, participant, account, logins, variant = '1' } of entries) {
-    if (row.cells.slice(width).some((it) => it.trim() !== ''))
+    if (row.cells.slice(fields.length).some((it) => it.trim() !== ''))
       return rowFault(
         row,
         'this row has more cells than the header',
@@ -238,14 +239,20 @@ function firstFault(
     if (name === '' || name.length > 200)
       return rowFault(row, 'expected a name of 1 to 200 characters');
     if (!/^[1-9]\d*$/.test(variant) || Number(variant) > MAX_STUDENTS)
-      return rowFault(
+      return cellFault(
         row,
+        fields.indexOf('variant'),
         `${quote(variant)} is not a variant`,
         `write a letter, or 1 to ${MAX_STUDENTS}`,
       );
     // Spreadsheets round long numbers, as in 1.23E+11 or 2E+11.
     if (/^\d(?:[.,]\d+)?E\+\d+$/i.test(number ?? ''))
-      return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
+      return cellFault(
+        row,
+        fields.indexOf('number'),
+        `${quote(number)} may have lost digits`,
+        'format the column as text',
+      );
     const identifier = participant ?? account ?? number ?? logins?.[0];
     const key = JSON.stringify([name, identifier]);
     if (lines.has(key))
