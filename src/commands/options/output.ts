@@ -4,6 +4,7 @@ import { visible } from '../../support/text/escape.js';
 import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
+import { checkBinaryFile } from '../framework/output/binary-file.js';
 import { EXTENSIONS, formatByExtension, formatOf, selects } from './specs/output.js';
 
 /** Like `formatOf`, using the formats that a command declares, or text if it declares none. */
@@ -52,9 +53,9 @@ interface OutputOptions {
 }
 
 /**
- * Checks the output file's extension, unless an option names the format. An unknown extension gets
- * the default format, with a note.
- * @throws CommandError for a well-known extension that the command cannot write
+ * Checks the output file's extension. If no option names the format, an unknown extension gets the
+ * default format, with a note.
+ * @throws CommandError for a well-known extension that the command or the format cannot write
  */
 export async function checkExtension(
   { note }: Context,
@@ -63,8 +64,9 @@ export async function checkExtension(
   const options = command.opts() as OutputOptions;
   const { output = '', reporter = 'human' } = options;
   const extension = extname(output).toLowerCase();
-  if ((options.format ?? options.export) !== undefined || NEUTRAL_EXTENSIONS.includes(extension))
-    return;
+  const named = options.format ?? options.export;
+  if (named !== undefined) return checkBinaryFile(output, named, extensionOf(named));
+  if (NEUTRAL_EXTENSIONS.includes(extension)) return;
   // Each starter has its own extension, which `new` checks.
   if (command.name() === 'new') return;
   const declared = formatsOf(command);
@@ -85,6 +87,15 @@ export async function checkExtension(
     );
 }
 
+/** The formats that write LaTeX, but that no extension selects. */
+const OTHER_LATEX_FORMATS = ['exam', 'beamer'];
+
+function extensionOf(format: string): string | undefined {
+  if (format === 'text') return '.txt';
+  if (OTHER_LATEX_FORMATS.includes(format)) return '.tex';
+  return Object.keys(EXTENSIONS).find((extension) => selects(extension, format));
+}
+
 /** Names the option, the extensions or the command to use instead. */
 function extensionHint(
   { options }: CommandUnknownOpts,
@@ -97,9 +108,7 @@ function extensionHint(
   if (format === 'chain' && options.some(({ flags }) => flags === '--chain <file>'))
     return 'use --chain to save the chain, because -o draws it';
   if (format === 'json' && options.some(({ long }) => long === '--json')) return 'add --json';
-  const supported = formats.flatMap((it) =>
-    it === 'text' ? '.txt' : (Object.keys(EXTENSIONS).find((key) => selects(key, it)) ?? []),
-  );
+  const supported = [...new Set(formats.flatMap((it) => extensionOf(it) ?? []))];
   const writer = WRITERS[extension];
   const other = writer === undefined ? '' : `, or use "sameview ${writer}" to write ${extension}`;
   return `use ${list(supported, 'or')}${other}`;
