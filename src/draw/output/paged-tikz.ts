@@ -20,7 +20,10 @@ export function pagedTikz(fit: FittedFigure, kind: FigureKind, options: ScalingO
   if (shrinking) {
     note?.(shrinking);
   }
-  return source + shrinkWarning(fit, within);
+  const remedy =
+    `Draw it with --width \\the\\dimexpr${within}\\relax, ` +
+    'or with --scale 1 if you scale it yourself';
+  return source + shrinkWarning(fit, within, remedy);
 }
 
 /**

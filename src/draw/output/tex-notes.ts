@@ -47,12 +47,11 @@ export function shrinkNote(found: FittedFigure, length: string): string | undefi
 }
 
 /** Only TeX knows a length such as `\linewidth`, so this source makes it report one too short. */
-export function shrinkWarning(found: FittedFigure, length: string): string {
-  const message =
-    `A figure has text below ${LEGIBLE_TEXT} pt. ` +
-    `Draw it with --width \\the\\dimexpr${length}\\relax, ` +
-    'or with --scale 1 if you scale it yourself';
-  return `\\ifdim${length}<${legibleWidth(found)}pt\\PackageWarning{sameview}{${message}}\\fi%\n`;
+export function shrinkWarning(found: FittedFigure, length: string, remedy: string): string {
+  const message = `A figure has text below ${LEGIBLE_TEXT} pt. ${remedy}`;
+  // The document may have made < an active character.
+  const ifTooShort = `\\ifdim${length}\\string<${legibleWidth(found)}pt`;
+  return `${ifTooShort}\\PackageWarning{sameview}{${message}}\\fi%\n`;
 }
 
 /** The width in points to which a figure can shrink. Text that is small already must not. */

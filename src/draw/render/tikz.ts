@@ -4,7 +4,13 @@ import { COLOURS, type ColourName, type ItemLook, lookName, lookOf } from '../la
 import { arrowHead, decimal } from '../layout/plane.js';
 import { colour, type PictureTheme, paletteFor } from './svg-style.js';
 import { tex } from './tex.js';
-import { NO_AUTOMATIC_STYLES, PLAIN_FONT, PLAIN_OPTIONS } from './tex-isolation.js';
+import {
+  NO_AUTOMATIC_STYLES,
+  PLAIN_FONT,
+  PLAIN_OPTIONS,
+  PLAIN_PUNCTUATION,
+  RESTORE_PUNCTUATION,
+} from './tex-isolation.js';
 
 export interface TikzOptions {
   /** Whether to write a complete, cropped document instead of a `tikzpicture` (default false). */
@@ -60,7 +66,8 @@ export function tikzColumn(parts: readonly Figure[], options: TikzOptions): stri
 }
 
 function fragment(lines: readonly string[]): string {
-  return `${['% needs \\usepackage{tikz}', ...lines].join('\n')}\n`;
+  const isolated = [PLAIN_PUNCTUATION, ...lines, RESTORE_PUNCTUATION];
+  return `${['% needs \\usepackage{tikz}', ...isolated].join('\n')}\n`;
 }
 
 function pictureOf(figure: Figure, { scale = 1, within, theme }: TikzOptions): readonly string[] {

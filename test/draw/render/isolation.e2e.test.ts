@@ -57,6 +57,27 @@ test('a TikZ figure leaves the styles of its document as they were', async (cont
   expect(pageAfter(await drawn('--format tikz'))).toBe(pageAfter('x'));
 });
 
+/** The code 13 makes characters active, as `babel` does. Here, any use of them is an error. */
+const catcodes = (characters: string, catcode: number) =>
+  [...characters]
+    .map((character) => `\\catcode${character.charCodeAt(0)} ${catcode}\\relax`)
+    .join('');
+
+test.for([
+  ['article', '--format tikz', '<>-:!='],
+  ['article', "--format tikz --width '0.3\\linewidth'", '<>-:!='],
+  // Beamer itself deactivates < and >.
+  ['beamer', '--format beamer', '-:!='],
+] as const)('in %s, %s ignores active punctuation, and leaves it active', async (row, context) => {
+  const [documentClass, options, characters] = row;
+  const figure = await drawn(`${options} --title 'a-b: c!'`);
+  const check = String.raw`\ifnum\catcode45 \string=13 \else\undefined\fi`;
+  const host = `${catcodes(characters, 13)}\n${figure}${check}${catcodes(characters, 12)}`;
+  expect(lastPage(context, documentClass, '', host)).toEqual(
+    lastPage(context, documentClass, '', figure),
+  );
+});
+
 test('a slide takes no font styles from its deck', async (context) => {
   const slides = await drawn("--format beamer --title ''");
   const styled = slides.replaceAll('\\centering', `\\centering${FONT_STYLES}`);

@@ -1,5 +1,8 @@
 import { forCopier } from '../../../draw/layout/copier.js';
+import { fitted } from '../../../draw/output/fit.js';
+import { shrinkWarning } from '../../../draw/output/tex-notes.js';
 import { tex } from '../../../draw/render/tex.js';
+import { PLAIN_PUNCTUATION, RESTORE_PUNCTUATION } from '../../../draw/render/tex-isolation.js';
 import { tikz, UNIT } from '../../../draw/render/tikz.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { count } from '../../../support/text/count.js';
@@ -40,6 +43,9 @@ const KEEP_TOGETHER = [
   '  \\fi}%',
 ];
 
+/** Ends a task. With `\pointsdroppedatright`, the class prints points only where it is told to. */
+const DROP_POINTS = '\\def\\sameviewpoints{\\csname if@pointsdropped\\endcsname\\droppoints\\fi}%';
+
 /** The students' version of something, and the one that the class option `answers` prints. */
 interface Versions<Value> {
   readonly sheet: Value;
@@ -71,11 +77,14 @@ export function examQuestions(sheet: Worksheet, style: SheetStyle): string {
     `% It has ${count(tasks.length, 'question')} with ${points}, ` +
       'for \\documentclass[addpoints]{exam}.',
     '% Load the package tikz, and \\input this file inside the environment "questions".',
+    PLAIN_PUNCTUATION,
     ...KEEP_TOGETHER,
+    DROP_POINTS,
     ...definitionLines(sheet, style, draw(example ? [example] : [])),
     ...tasks.flatMap((_, i) =>
       questionLines(sheet, i, { sheet: draw(itemAt(asked, i)), key: draw(itemAt(solved, i)) }),
     ),
+    RESTORE_PUNCTUATION,
     '',
   ].join('\n');
 }
@@ -123,7 +132,8 @@ function definitionLines(
   const figures = example.flatMap((block) => block.figures);
   return [
     needText(sumOf(paragraphs.map(lineCount)) + 2, heightOf(figures)),
-    '\\begin{EnvFullwidth}\\setlength{\\parskip}{0.5ex}',
+    // Before its first item, a list redefines \par so that it does nothing.
+    '\\begin{EnvFullwidth}\\let\\par\\endgraf\\setlength{\\parskip}{0.5ex}',
     `\\textbf{${tex(heading.join(' '))}}`,
     ...paragraphs.flatMap(paragraph),
     ...figures.map(figureText),
@@ -153,7 +163,10 @@ function questionLines(
     ...roomFor(start),
     `\\question${points} \\textbf{\\boldmath ${tex(title.endsWith('?') ? title : `${title}.`)}}`,
     inline(withOwnText(task, [])),
-    ...others.flatMap((block, i) => [...(i > 0 ? roomFor([block]) : []), ...blockLines(block)]),
+    ...others.flatMap((block, i) => [
+      ...(i > 0 ? roomFor([block]) : []),
+      ...blockLines(block, { hasPoints: i === 0 && parts.length === 0 }),
+    ]),
     ...(parts.length > 0 ? ['\\begin{parts}', ...parts.flatMap(partLines), '\\end{parts}'] : []),
   ].filter((line, i) => i === 0 || line !== '');
 }
@@ -169,7 +182,7 @@ function partLines(block: Versions<DrawnBlock>, index: number): readonly string[
   return [
     ...(index > 0 ? roomFor([block]) : []),
     `\\part${pointsText(block.sheet.part?.points ?? 0)}\\relax`,
-    ...blockLines(block),
+    ...blockLines(block, { hasPoints: true }),
   ];
 }
 
@@ -183,7 +196,10 @@ function pointsText(points: number): string {
 const RULED_LINE = 19;
 
 /** The task, its figure, and the lines to write on, in whose place the key has its solution. */
-function blockLines({ sheet, key }: Versions<DrawnBlock>): readonly string[] {
+function blockLines(
+  { sheet, key }: Versions<DrawnBlock>,
+  { hasPoints }: { readonly hasPoints: boolean },
+): readonly string[] {
   const questions = sheet.lines.map(
     (line) => `\\par\\nopagebreak\\medskip\\strut ${inline(line)} \\hrulefill\\null\\par`,
   );
@@ -191,7 +207,7 @@ function blockLines({ sheet, key }: Versions<DrawnBlock>): readonly string[] {
   const environment = sheet.room > 0 ? 'solutionorlines' : 'solution';
   const space = sheet.room > 0 ? `[${writingHeight(sheet)}pt]` : '\\relax';
   return [
-    `${inline(sheet.task)}\\par`,
+    `${inline(sheet.task)}${hasPoints ? '\\sameviewpoints' : ''}\\par`,
     // The figures are outside the solution, whose frame would leave them too little room.
     ...eitherOr({ sheet: sheet.figures.map(figureText), key: key.figures.map(figureText) }),
     ...(sheet.table.length > 0 ? [fittedTable(sheet)] : []),
@@ -218,7 +234,9 @@ function eitherOr({ sheet, key }: Versions<readonly string[]>): readonly string[
 /** A page may end between the figures of a block, but not before the first. */
 function figureText({ figure, scale }: ScaledFigure, index: number): string {
   const picture = tikz(forCopier(figure), { scale, theme: 'mono', within: '\\linewidth' });
-  return `\\par${index === 0 ? '\\nopagebreak' : ''}\\medskip${centred(picture)}\\smallskip`;
+  const fit = fitted(figure, scale, { width: Infinity, height: undefined, scale });
+  const warning = shrinkWarning(fit, '\\linewidth', 'Put these questions in one wide column');
+  return `\\par${index === 0 ? '\\nopagebreak' : ''}\\medskip${centred(picture + warning)}\\smallskip`;
 }
 
 /** A table shrinks if it is wider than the line, as it may be in a large font. */

@@ -65,3 +65,40 @@ test.for([
   const host = withOptions(HOST.replace(/\\gradetable.*/, ''), options);
   expect(printed(context, host, { runs: 1 })).toContain('20. (5 points) What is the domino');
 });
+
+const ALONE = String.raw`\documentclass[addpoints]{exam}\usepackage{tikz}
+\begin{document}\begin{questions}\input{questions}\end{questions}\end{document}`;
+
+const WARNING = 'sameview Warning: A figure has text below 7 pt';
+const lastLog = () => readFileSync(`${folder}/host.log`, 'utf8');
+
+test('the definitions keep their paragraphs before the first question', async (context) => {
+  await run('worksheet --exercises witness --format exam -o questions.tex');
+  printed(context, ALONE, { runs: 1 });
+  const words = ['-layout', 'host.pdf', '-'];
+  const text = execFileSync(tool('pdftotext', context), words, { cwd: folder, encoding: 'utf8' });
+  expect(text).toMatch(/^ *Two executions are similar/m);
+  expect(lastLog()).not.toContain(WARNING);
+});
+
+test('dropped points are printed once for each question or part', async (context) => {
+  await run('worksheet --exercises witness,detour --points 8 --format exam -o questions.tex');
+  const host = ALONE.replace('\\begin', '\\pointsdroppedatright\\marginpointname{ marks}$&');
+  const marks = printed(context, host, { runs: 1 }).match(/\d+(?= marks)/g) ?? [];
+  expect(marks).toEqual(['8', '4', '4']);
+});
+
+test('TeX warns if a narrow column makes the text of a figure too small', async (context) => {
+  await run('worksheet --exercises witness --format exam -o questions.tex');
+  write('host.tex', withOptions(ALONE, 'twocolumn'));
+  const options = ['-interaction=nonstopmode', '-no-shell-escape', 'host.tex'];
+  execFileSync(latexWithExamClass(context), options, { cwd: folder });
+  expect(lastLog()).toContain(WARNING);
+});
+
+test('the questions ignore active punctuation, and leave it active', async (context) => {
+  await run('worksheet --exercises detour,proposals --format exam -o questions.tex');
+  const active = [...'<>-:!='].map((it) => `\\catcode${it.charCodeAt(0)} 13\\relax`).join('');
+  const host = ALONE.replace('\\input{questions}', `{${active}$& Code \\the\\catcode45.\\par}`);
+  expect(printed(context, host, { runs: 1 })).toContain('Code 13.');
+});
