@@ -74,9 +74,15 @@ function submissionNotes(sheet: Worksheet): readonly Prose[] {
   });
   const aboutCommands = [words.direction, ...(limits.length > 0 ? [words.limits(limits)] : [])];
   return [
-    ...(hasFiles ? [prose(texts.handIn.folder)] : []),
+    ...(hasFiles ? [prose(folderNote(sheet))] : []),
     ...(checked.some(Boolean) ? [prose(aboutCommands.join(' '))] : []),
   ];
+}
+
+/** Asks for a folder name by which `grade` can identify the student. */
+function folderNote({ texts, student, hasNamesake }: Worksheet): string {
+  const identifier = student?.number ?? student?.logins?.[0];
+  return hasNamesake && identifier ? texts.handIn.namesakeFolder(identifier) : texts.handIn.folder;
 }
 
 /** The command that checks the answer to the task with this index. It is empty if there is none. */

@@ -8,6 +8,7 @@ import {
   SUBJECTS,
 } from '../../../../src/topics/teaching/exercise-types.js';
 import { executionsBetween } from '../../../../src/topics/teaching/exercises/executions-between.js';
+import { worded } from '../../../../src/topics/teaching/prose.js';
 import { draws, law, slowTest } from '../../../law.js';
 import { isCorrect, isDelivered, Names, viewsOf } from '../../../oracle/views.js';
 import { graded } from '../graded.js';
@@ -65,6 +66,69 @@ law([models, fc.nat(), fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(300) 
       expect(witnessesOf(model, before, after)).not.toEqual([]);
       expect(after.crashes.length).toBeLessThanOrEqual(model.f);
     }
+  },
+);
+
+/** The processes and rounds that a sentence names, in its order. */
+function numbersIn(text: string, sentence: string): number[] {
+  const match = new RegExp(sentence.replaceAll('#', '(\\d+)')).exec(text);
+  expect(match, sentence).not.toBeNull();
+  return match?.slice(1).map(Number) ?? [];
+}
+
+law([models, fc.nat()], { numRuns: draws(100) })(
+  'what the key says about who notices a change agrees with the views',
+  (model, seed) => {
+    const [exercise] = worksheet(model, seed, { names: ['detour'] }).exercises;
+    const key = (exercise?.onPaper?.({ isSolved: true, names: {} }) ?? [])
+      .flatMap(({ key = [], credit = '' }) => [...key, credit])
+      .map((wording) => worded(wording, {}))
+      .join(' ');
+    const [a, b, c, d] = solutionFor(model, seed);
+    const noticing = (first: Execution, second: Execution, round: number) => {
+      const names = new Names();
+      const [x, y] = [first, second].map((it) => viewsOf(it, model.rounds, names)[round]);
+      return range(model.n).filter((p) => p !== sender && x?.[p] !== y?.[p]);
+    };
+
+    const [receiver = -1, sender = -1, round = -1, next = -1] = numbersIn(
+      key,
+      "p# receives p#'s round-# message only in A. In round #, .* so they notice the difference",
+    );
+    expect(noticing(a, d, round)).toEqual([receiver]);
+    expect(noticing(a, d, next)).toHaveLength(model.n - 1);
+
+    const [witness = -1, ...change] = numbersIn(
+      key,
+      "A ∼ B holds for p#, because the only change is that p#'s round-# message to p# is lost",
+    );
+    const bystander = change[2];
+    expect(change).toEqual([receiver, next, bystander]);
+    expect(noticing(a, b, next).filter((p) => p !== receiver)).toEqual([bystander]);
+    expect(witnessesOf(model, a, b)).toContain(witness);
+
+    expect(
+      numbersIn(
+        key,
+        "B ∼ C holds for p#, because the only change is that p#'s round-# message to p# is " +
+          'lost. p# reports that to p# in round #, but does not reach p#',
+      ),
+    ).toEqual([bystander, sender, round, receiver, receiver, witness, next, bystander]);
+    expect(noticing(b, c, round)).toEqual([receiver]);
+    expect(noticing(b, c, next)).toContain(witness);
+    expect(witnessesOf(model, b, c)).toEqual([bystander]);
+
+    expect(numbersIn(key, 'C ∼ D holds for p#')).toEqual([witness]);
+    expect(noticing(c, d, next).filter((p) => p !== receiver)).toEqual([bystander]);
+
+    // Two equal drawings would otherwise earn this link.
+    expect(
+      numbersIn(
+        key,
+        "B ∼ C counts only if p#'s round-# message to p# arrives in B and is lost in C",
+      ),
+    ).toEqual([sender, round, receiver]);
+    expect([b, c].map((it) => isDelivered(it, sender, receiver, round))).toEqual([true, false]);
   },
 );
 

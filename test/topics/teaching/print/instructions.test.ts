@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../../../src/app/cli/index.js';
 import { slowTest } from '../../../law.js';
+import { graded } from '../graded.js';
 
 const MODEL = { n: 4, f: 2, rounds: 2 };
 
@@ -92,4 +93,26 @@ test('the footer names the edition only if no assignment file records it', async
   expect(sheet).toContain('What comes next?');
   expect(sheet).not.toContain('Edition');
   expect(await printExercises('next')).toContain('Edition 4.');
+});
+
+test.each([
+  ['number', '1005', '1006'],
+  ['number', '1', '2'],
+  ['login', 'wang', 'wwang2'],
+  ['email', 'wei.wang@a.example', 'wei.wang@b.example'],
+])('namesakes are asked for a folder with their %s, which grade matches', async (column, a, b) => {
+  const files = { 'class.csv': `name,${column}\nWei Wang,${a}\nWei Wang,${b}\nAda Byron,77\n` };
+  const line = 'worksheet --roster class.csv --exercises witness -o hw.md';
+  const { written, text } = await graded(files, line);
+  const folders = text('hw.md').match(/(?<=folder named )(?:`.*?`|with your full name)/g);
+  expect(folders).toEqual([`\`${a}\``, `\`${b}\``, 'with your full name']);
+
+  const key = await graded({ ...files, ...written }, 'worksheet hw.assignment.json --solution');
+  const [first = '', second = ''] = key.stdout.match(/sameview\/chain 1\n[^`]*/g) ?? [];
+  const answers = { [`in/${a}/answer1.chain`]: first, [`in/${b}/answer1.chain`]: second };
+  const { totals } = await graded(
+    { ...files, ...written, ...answers },
+    'grade hw.assignment.json in',
+  );
+  expect(totals.toSorted()).toEqual([0, 1, 1]);
 });
