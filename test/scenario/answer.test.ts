@@ -4,7 +4,7 @@ import type { ReplayOptions } from '../../src/scenario/options.js';
 import type { ReplayPlan } from '../../src/scenario/plan/plan.js';
 import type { ReplayedScenario } from '../../src/scenario/replay/replay.js';
 import { scenariosAnswer } from '../../src/scenario/report/answer.js';
-import { scenarioText } from '../../src/scenario/report/listing.js';
+import { scenarioText, titleOf } from '../../src/scenario/report/listing.js';
 import { plannedOf, resultOf } from './results.js';
 
 const planned = plannedOf();
@@ -80,7 +80,22 @@ test('the JSON and the report give each scenario its own verdict', () => {
 test.each([
   ['ok    a  T (0.0 s)\n', passed],
   ['FAIL  a  T (0.0 s)\n      changed\n', failed],
-  ['new   a  T [expects a rejection] (0.0 s)\n      changed\n', updated],
+  ['new   a  T [expects exit code 1] (0.0 s)\n      changed\n', updated],
 ])('a scenario’s own lines are %j', (text, replayed) => {
   expect(scenarioText(replayed, 1, { style: PLAIN, shell: 'posix' })).toBe(text);
+});
+
+test.each([
+  ['T', { exit: 0, result: { verdict: 'accepted' } }],
+  ['T [expects exit code 1]', { exit: 1, result: { claim: 'similar' } }],
+  ['T [expects an unfinished proof]', { json: { verdict: 'unfinished' } }],
+  ['T [expects a refutation]', { result: { verdict: 'refuted' } }],
+  ['T [expects a domino effect]', { exit: 1, json: { verdict: 'domino' } }],
+  [
+    'T [expects a rejection]',
+    { json: { files: [{ verdict: 'unfinished' }, { verdict: 'rejected' }] } },
+  ],
+  ['T [expects an error]', { json: { files: [{ verdict: 'rejected' }, { verdict: 'invalid' }] } }],
+])('the title is %j if a scenario expects %j', (title, update) => {
+  expect(titleOf({ ...passed, update })).toBe(title);
 });

@@ -5,7 +5,7 @@ import type { Style } from '../../report/style.js';
 import { count } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import type { UserShell } from '../../support/text/shell.js';
-import { expectedExit, isOnlyUnfinished } from '../format/expectation.js';
+import { expectedExit, verdictsIn } from '../format/expectation.js';
 import { SCENARIO_GROUPS } from '../groups.js';
 import type { ReplayOptions } from '../options.js';
 import type { PlannedScenario, ReplayPlan } from '../plan/plan.js';
@@ -104,21 +104,28 @@ export function scenarioText(
   return `${colour('ok  ')}  ${line}`;
 }
 
-const EXIT_MEANINGS: Readonly<Record<number, string>> = {
-  1: 'a rejection',
-  2: 'an error',
-  3: 'no verdict',
-};
+const EXIT_MEANINGS: Readonly<Record<number, string>> = { 2: 'an error', 3: 'no verdict' };
+
+/** The verdicts that share exit code 1. If several are expected, the first one here is named. */
+const VERDICT_LABELS: readonly (readonly [verdict: string, label: string])[] = [
+  ['rejected', 'a rejection'],
+  ['refuted', 'a refutation'],
+  ['violated', 'a violation'],
+  ['domino', 'a domino effect'],
+  ['impossible', 'an impossibility'],
+  ['unfinished', 'an unfinished proof'],
+];
 
 /** Adds any expected failure to the title, so that "ok" does not suggest an accepted proof. */
 export function titleOf({ planned, update }: ReplayedScenario): string {
   const { title, expect } = planned.scenario;
   const expected = update ?? expect;
   const exit = expectedExit(expected);
-  if (isOnlyUnfinished(expected.result)) {
-    return `${title} [expects an unfinished proof]`;
-  }
-  return exit === 0 ? title : `${title} [expects ${EXIT_MEANINGS[exit] ?? `exit code ${exit}`}]`;
+  const verdicts = [expected.result, expected.json].flatMap(verdictsIn).map((it) => it['verdict']);
+  const [, verdictLabel] = VERDICT_LABELS.find(([verdict]) => verdicts.includes(verdict)) ?? [];
+
+  const label = EXIT_MEANINGS[exit] ?? verdictLabel ?? (exit !== 0 && `exit code ${exit}`);
+  return label ? `${title} [expects ${label}]` : title;
 }
 
 function failureLines({ figures, cause, differences, advice }: ScenarioFailure): readonly string[] {
