@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { ignoreSystemError, reasonOf, unreadable } from '../../../commands/framework/host/files.js';
-import { accountFor } from '../../../commands/framework/input/folder-account.js';
+import { accountFor, type FileAccount } from '../../../commands/framework/input/folder-account.js';
 import { type FolderContents, walkFolder } from '../../../commands/framework/input/walk.js';
 import type { SkippedFile } from '../../../report/skipped-files.js';
 import { fieldsOf } from '../../../scenario/format/expectation.js';
@@ -29,31 +29,37 @@ export async function search(context: Context, root: string): Promise<readonly F
 
   const contents = await walk(context, root);
   // A folder that is called scenario.json is an invalid scenario.
-  const misnamedFolders = contents.subfolders
+  const misnamedFolders: readonly FileAccount[] = contents.subfolders
     .filter((path) => basename(path) === MANIFEST)
-    .map((path) => ({ path, kind: 'scenario' as const }));
+    .map((path) => ({ path, kind: 'scenario' }));
 
   const found: FoundFile[] = [];
   for (const account of [...misnamedFolders, ...(await accountFor(context, contents.files))]) {
-    found.push(...(await readDiscoveredFile(context, account, root)));
+    if (account.isForm) {
+      found.push(skippedFile({ file: account.path, reason: 'answer-form' }));
+    } else {
+      found.push(...(await readDiscoveredFile(context, account, root)));
+    }
   }
-  for (const { file, reason } of [...contents.passedOver, ...emptyFoldersIn(root, contents)]) {
-    const skipped = { file, reason, holdsProof: false };
-    found.push({ ...locate(file), origin: 'search', kind: 'skipped', skipped });
-  }
+  found.push(...[...contents.passedOver, ...emptyFoldersIn(root, contents)].map(skippedFile));
   return found.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-type SkippedFolder = Pick<SkippedFile, 'file' | 'reason'>;
+type SkippedPath = Pick<SkippedFile, 'file' | 'reason'>;
+
+function skippedFile({ file, reason }: SkippedPath): FoundFile {
+  const skipped = { file, reason, holdsProof: false };
+  return { ...locate(file), origin: 'search', kind: 'skipped', skipped };
+}
 
 interface WalkedFolder extends FolderContents {
   /** The clones of sameview and the folders that Git ignores, none of which was entered. */
-  readonly passedOver: readonly SkippedFolder[];
+  readonly passedOver: readonly SkippedPath[];
 }
 
 async function walk(context: Context, root: string): Promise<WalkedFolder> {
   const ignoredByGit = new IgnoredFolders(root);
-  const passedOver: SkippedFolder[] = [];
+  const passedOver: SkippedPath[] = [];
 
   const contents = await walkFolder(context.files, root, (name, path, realParent) => {
     const isIgnored = ignoredByGit.has(realParent, name) && !isUsualFolder(path);
@@ -76,7 +82,7 @@ async function walk(context: Context, root: string): Promise<WalkedFolder> {
 }
 
 /** Lists the empty folders. The root counts only if it is a submodule that is not checked out. */
-function emptyFoldersIn(root: string, contents: FolderContents): readonly SkippedFolder[] {
+function emptyFoldersIn(root: string, contents: FolderContents): readonly SkippedPath[] {
   const below = contents.emptyFolders
     .map(({ path }) => path)
     .filter((it) => basename(it) !== MANIFEST);

@@ -12,7 +12,14 @@ import {
   scanContents,
   scanPlainContents,
 } from './file-contents.js';
-import { type FileKind, hasProofExtension, isPlainText, kindOf, treatmentOf } from './file-kind.js';
+import {
+  type FileKind,
+  hasProofExtension,
+  isAnswerForm,
+  isPlainText,
+  kindOf,
+  treatmentOf,
+} from './file-kind.js';
 import type { WalkedFile } from './walk.js';
 
 /** What a file is. */
@@ -23,6 +30,8 @@ export interface FileAccount {
   readonly hasStrayExpectation?: boolean;
   /** Whether it is an editor's or a merge tool's copy of a proof or a scenario next to it. */
   readonly isBackup?: boolean;
+  /** Whether it is an answer form, blank or filled in, which only `grade` can judge. */
+  readonly isForm?: boolean;
 }
 
 /**
@@ -63,11 +72,12 @@ async function* identifyAll(
   return identified;
 }
 
-/** Says what a small file is, unless a declaration or an expectation in it must be searched for. */
+/** Says what a small file is, unless it may have a declaration or an expectation, or is a form. */
 function plainKindOf(disk: Files, { path }: WalkedFile): FileKind | undefined {
   const bytes = PROOF_FILE.test(path) ? undefined : disk.peek?.(path);
   const contents = bytes && scanPlainContents(searchedPart(path, bytes));
-  return contents && !mayHaveExpectation(path, contents) ? kindOf(path, contents) : undefined;
+  const isPlain = contents && !mayHaveExpectation(path, contents) && !isAnswerForm(path, contents);
+  return isPlain ? kindOf(path, contents) : undefined;
 }
 
 /** As many bytes as it takes to recognise UTF-32, which has runs of NULs too. */
@@ -123,7 +133,11 @@ export async function identify(
 
   const hasStrayExpectation =
     mayHaveExpectation(path, contents) && (await hasExpectationAtTop([contents.start]));
-  return { kind: kindOf(path, contents), hasStrayExpectation };
+  return {
+    kind: kindOf(path, contents),
+    hasStrayExpectation,
+    isForm: isAnswerForm(path, contents),
+  };
 }
 
 const BACKUP_END = /(?:~|\.bak|\.orig|#)$/;
