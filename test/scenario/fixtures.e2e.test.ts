@@ -90,7 +90,7 @@ test.each([
   expect(text.includes('"fixtures"')).toBe(fixtures !== undefined);
 });
 
-test('a recorded grade lists the wrong answers that it has marked, and no others', async () => {
+test('a recorded grade lists its submissions, and no other proofs', async () => {
   const { record, run, scenario, write } = repository({
     'homework.json': HOMEWORK,
     'class/ada/proof.chain': RIGHT,
@@ -98,7 +98,7 @@ test('a recorded grade lists the wrong answers that it has marked, and no others
     'class/eve.txt': WRONG,
   });
   await record('checks/class', 'grade homework.json class');
-  expect(scenario('checks/class').fixtures).toEqual(['class/bob/proof.chain', 'class/eve.txt']);
+  expect(scenario('checks/class').fixtures).toEqual(['class']);
   expect((await run('scenarios')).exit).toBe(0);
 
   write('proof.chain', RIGHT);
@@ -144,7 +144,15 @@ test.each(['human', 'github'])('the %s reporter has one hint about test data', a
 
   write('b.chain', WRONG);
   write('c.txt', WRONG);
+  expect(await hints()).toBeUndefined();
+
+  write('checks/scenario.json', {
+    run: 'check b.chain c.txt',
+    directory: '..',
+    expect: { exit: 1 },
+  });
   expect(await hints()).toBe(1);
+  expect((await run('scenarios')).text).toContain('add "b.chain" to the list "fixtures" in checks');
 });
 
 test.each([

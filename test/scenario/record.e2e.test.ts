@@ -82,7 +82,7 @@ test('--update records a new result, and keeps what was written by hand', async 
   expect((await run('scenarios checks --update')).text).toContain('Nothing was updated');
   const { exit, text } = await run('scenarios checks --update --no-strict');
   expect([exit, text]).toEqual([0, expect.stringContaining('"rejected", was "accepted"')]);
-  expect(text).toContain('no longer requires a proof');
+  expect(text).toContain('scenario.lost-proof');
   expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });
   expect(manifest().expect.json).toEqual({ links: 1 });
   expect(manifest().expect.result).toMatchObject({

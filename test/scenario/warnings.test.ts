@@ -59,7 +59,8 @@ test.each([
   ['check a', {}, PROOF, false],
   ['check a', {}, REJECTED, true],
   ['check a', { exit: 1 }, REJECTED, false],
-  ['similar a b', {}, REJECTED, false],
+  ['similar a b', {}, REJECTED, true],
+  ['grade a b', { result: { points: {} } }, REJECTED, false],
 ])('an update of "%s" from %j to %j loses a proof: %s', (run, before, facts, isLost) => {
   const update = { exit: facts === REJECTED ? 1 : 0, result: facts };
   expect(codesOf(run, before, { result: resultOf({ facts }), update })).toEqual(

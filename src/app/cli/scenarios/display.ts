@@ -2,6 +2,7 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import type { Stream } from '../../../commands/framework/host/host.js';
 import type { ReplayPlan } from '../../../scenario/plan/plan.js';
 import type { ReplayedScenario } from '../../../scenario/replay/replay.js';
+import { fixturesHint } from '../../../scenario/report/fixtures-hint.js';
 import {
   brokenErrors,
   bundledNotice,
@@ -9,7 +10,7 @@ import {
   byScenario,
   errorsText,
 } from '../../../scenario/report/listing.js';
-import { type FinishedReplay, fixturesHint } from '../../../scenario/report/summary.js';
+import type { FinishedReplay } from '../../../scenario/report/summary.js';
 
 /** What the user sees around the report of a replay. */
 export interface ReplayDisplay {
@@ -51,7 +52,7 @@ export async function showProgressLine(plan: ReplayPlan, context: Context): Prom
     show: (_, earlier) => progress.at(earlier.length + 1),
     end: () => progress.end(),
     closingNotes: (finished) => {
-      const hint = fixturesHint(finished);
+      const hint = fixturesHint(finished.replayed);
       return (hint ? `hint: ${hint}\n` : '') + bundledNotice(plan);
     },
   };
