@@ -28,7 +28,7 @@ function answerFor(
     skipped: [],
     warnings,
   };
-  return scenariosAnswer({ plan, replayed, options, argv: [], shell: 'posix' });
+  return scenariosAnswer({ plan, replayed, options, codes: {}, argv: [], shell: 'posix' });
 }
 
 test.each([

@@ -111,7 +111,7 @@ test.each([
 
     const { exit, stdout } = await replay();
     expect(exit).toBe(1);
-    expect(stdout).toMatch(/the verdict is "unfinished".*a draft, record that with --update/s);
+    expect(stdout).toMatch(/the verdict is "unfinished".*meant to be a draft/s);
 
     expect(await replay('--update')).toMatchObject({ exit: 0, stderr: '' });
     expect(await replay()).toMatchObject({

@@ -219,7 +219,7 @@ test('recording says why a file is not compared', async () => {
   expect(await record(DRAW)).toEqual(outcome(0, 'because Git ignores it'));
   expect(listed()).toBeUndefined();
 
-  expect(whyNotCompared({ path: 'a.png', command: 'draw', format: 'png' }, cwd)).toBe(
+  expect(whyNotCompared({ path: 'a.png', isRepeatable: true, format: 'png' }, cwd)).toBe(
     'it is a PNG',
   );
 });
@@ -265,4 +265,19 @@ test('--update does not accept that a drawn proof has become false', async () =>
   write('p.chain', FALSE_PROOF);
   await run(DRAW);
   expect(await run('scenarios checks --update')).toEqual(outcome(1, 'no longer requires a proof'));
+});
+
+test('"files" follows a command that was edited', async () => {
+  const { run, read, write, listed } = await projectWithFigure();
+  write(MANIFEST, read(MANIFEST).replaceAll('-o fig.svg', '-o new.svg'));
+  expect(await run('scenarios checks')).toEqual(outcome(1, '--update --trust'));
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(0, 'new.svg was redrawn'));
+  expect(listed()).toEqual(['new.svg']);
+});
+
+test('no hint suggests an update that would be refused', async () => {
+  const { run, write } = await projectWithFigure();
+  write('p.chain', FALSE_PROOF);
+  const { exit, text } = await run('scenarios checks');
+  expect([exit, text.includes('--update')]).toEqual([1, false]);
 });

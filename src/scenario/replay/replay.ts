@@ -82,7 +82,8 @@ function pipelineOf({ manifest, scenario, paths, isTrusted }: PlannedScenario): 
     commands: commandsOf(scenario.run),
     directory: paths.directory,
     environment: environmentOf({ folder: dirname(manifest), isTrusted, discardsOutput }),
-    figures: paths.figures.map(({ path }) => path),
+    figures: scenario.expect.files ?? [],
+    repeatableCommands: paths.repeatableCommands,
   };
 }
 

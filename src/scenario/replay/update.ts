@@ -13,8 +13,8 @@ import { scenarioWarnings } from './warnings.js';
 export interface UpdateHost {
   readonly runner: PipelineRunner;
   readonly codes: CodeTable;
-  /** Writes a figure. Returns undefined if that has failed. */
-  redraw(redraw: Redraw): Promise<RedrawnFigure | undefined>;
+  /** Writes the figures of a command. Returns none if that has failed. */
+  redraw(redraw: Redraw): Promise<readonly RedrawnFigure[]>;
 }
 
 /**
@@ -74,8 +74,7 @@ async function redrawFigures(
   const finished: FinishedRedraw[] = [];
   for (const { planned, result } of scenarios.filter(({ update }) => update)) {
     for (const redraw of redrawsOf(planned, result).filter(({ isAutomatic }) => isAutomatic)) {
-      const figure = await host.redraw(redraw);
-      if (figure) {
+      for (const figure of await host.redraw(redraw)) {
         finished.push({ planned, figure });
       }
     }

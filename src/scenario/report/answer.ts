@@ -81,10 +81,9 @@ function strictFindings(warnings: readonly Warning[]): readonly Finding[] {
 
 function jsonEntry(replayed: ReplayedScenario, shell: UserShell): object {
   const { planned, result, differences, seconds, redrawn } = replayed;
-  const redraws = redrawsOf(planned, result).map((redraw) => ({
-    file: redraw.file,
-    command: redrawCommand(redraw, shell),
-  }));
+  const redraws = redrawsOf(planned, result).flatMap((redraw) =>
+    redraw.files.map((file) => ({ file, command: redrawCommand(redraw, shell) })),
+  );
   return {
     ...listEntry(planned),
     differences: differenceLines(differences),

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Position } from '../../support/input/diagnostic.js';
 import { count } from '../../support/text/count.js';
@@ -6,11 +7,11 @@ import type { UserShell } from '../../support/text/shell.js';
 import { isOnlyUnfinished } from '../format/expectation.js';
 import type { ResultDifference } from '../replay/differences.js';
 import { filesReadBy } from '../replay/pipeline.js';
-import { redrawsOf } from '../replay/redraws.js';
+import { mayBeEditedByHand, redrawsOf } from '../replay/redraws.js';
 import { isFailure, type ReplayedScenario } from '../replay/replay.js';
 import { differenceLines, figureResultLines, isNewError } from './difference-text.js';
 import { adviceForProof } from './proof-advice.js';
-import { redrawCommand } from './redraw-command.js';
+import { redrawCommand, redrawnFiles } from './redraw-command.js';
 
 /** Why a scenario has failed. The terminal and every reporter show these same parts, in order. */
 export interface ScenarioFailure {
@@ -122,8 +123,8 @@ function withoutRepeatedCause(
 }
 
 const DRAFT_HINT =
-  'hint: a proof that proves too little is "unfinished"; if it is meant to be a draft, record ' +
-  'that with --update';
+  'hint: a proof that proves too little is "unfinished", so finish it unless it is meant to be a ' +
+  'draft';
 
 /** Says what would make a JSON scenario pass, apart from an update. */
 function adviceForCommand({ planned, result }: ReplayedScenario, shell: UserShell): string[] {
@@ -143,7 +144,10 @@ function adviceForCommand({ planned, result }: ReplayedScenario, shell: UserShel
   }
 
   for (const redraw of redrawsOf(planned, result)) {
-    advice.push(`to redraw ${redraw.file}, run: ${redrawCommand(redraw, shell)}`);
+    if (redraw.files.some((file) => mayBeEditedByHand(redraw, file) && existsSync(file))) {
+      advice.push('if a file was edited by hand, keep a copy, because redrawing replaces it');
+    }
+    advice.push(`to redraw ${redrawnFiles(redraw)}, run: ${redrawCommand(redraw, shell)}`);
   }
   return advice;
 }

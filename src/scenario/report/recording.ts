@@ -1,10 +1,11 @@
-import { dirname, isAbsolute } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import type { Answer, Facts } from '../../report/answer.js';
 import { count } from '../../support/text/count.js';
 import { visible } from '../../support/text/escape.js';
 import { list } from '../../support/text/list.js';
 import type { UserShell } from '../../support/text/shell.js';
 import { type ExpectedResult, fieldsOf } from '../format/expectation.js';
+import { portablePath } from '../location.js';
 import type { ReplayedScenario } from '../replay/replay.js';
 import { typedCommand } from './redraw-command.js';
 import { abridged } from './unchecked.js';
@@ -13,14 +14,8 @@ import { abridged } from './unchecked.js';
 export interface SavedScenario {
   /** The first replay of the new scenario, which has passed. */
   readonly replayed: ReplayedScenario;
-  /** The files that its commands write. */
-  readonly outputs: readonly RecordedOutput[];
-}
-
-interface RecordedOutput {
-  readonly path: string;
-  /** Missing if each replay compares the file. It completes "not compared, because …". */
-  readonly whyNotCompared: string | undefined;
+  /** A command with a repeatable output, if the recorded one has none but could. */
+  readonly repeatWith?: readonly string[] | undefined;
 }
 
 /** The reason that ends when the user runs the command. */
@@ -32,7 +27,8 @@ export function recordingAnswer(recording: SavedScenario, shell: UserShell): Ans
   const lines = [
     `Wrote ${planned.manifest}, which expects ${summaryOf(planned.scenario.expect)}.`,
     ...caveatsOf(recording.replayed),
-    ...recording.outputs.map(outputText),
+    ...outputLines(recording.replayed),
+    ...repeatableAdvice(recording, shell),
     'Replay it with:',
     `  ${replayCommand(recording.replayed, shell)}`,
   ];
@@ -82,14 +78,36 @@ function caveatsOf({ planned, result, warnings }: ReplayedScenario): readonly st
   return caveats;
 }
 
-/** Says what a replay does with an output file. */
-function outputText({ path, whyNotCompared }: RecordedOutput): string {
-  if (whyNotCompared === NOT_YET_WRITTEN) {
-    return `Once ${path} exists, each replay will compare it with what the command writes.`;
+/** Says what a replay does with the files that the commands have written. */
+function outputLines({ planned, result }: ReplayedScenario): readonly string[] {
+  const named = (files: readonly string[]): string =>
+    list(abridged(files.map((it) => portablePath('.', resolve(planned.paths.directory, it)))));
+  const uncompared = result?.reports.flatMap((report) => report.uncompared ?? []) ?? [];
+  const lines = uncompared.map(({ file, reason }) =>
+    reason === NOT_YET_WRITTEN
+      ? `Once ${named([file])} exists, each replay will compare it with what the command writes.`
+      : `${named([file])} will not be compared, because ${reason}.`,
+  );
+
+  const { files } = planned.scenario.expect;
+  if (files) {
+    const commit = `so commit ${files.length > 1 ? 'those files' : 'that file'} too`;
+    lines.unshift(
+      `Each replay will compare ${named(files)} with what the command writes, ${commit}.`,
+    );
   }
-  return whyNotCompared === undefined
-    ? `Each replay will compare ${path} with what the command writes, so commit that file too.`
-    : `${path} will not be compared, because ${whyNotCompared}.`;
+  return abridged(lines);
+}
+
+function repeatableAdvice({ replayed, repeatWith }: SavedScenario, shell: UserShell): string[] {
+  if (!repeatWith) {
+    return [];
+  }
+  const words = ['new', 'scenario', dirname(replayed.planned.manifest), '--force', '--'];
+  return [
+    'To keep the output current, record the command with the file that it saves instead:',
+    `  ${typedCommand([...words, ...repeatWith], shell)}`,
+  ];
 }
 
 function replayCommand({ planned }: ReplayedScenario, shell: UserShell): string {

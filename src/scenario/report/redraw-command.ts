@@ -1,15 +1,22 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
+import { list } from '../../support/text/list.js';
 import { shellWord, type UserShell } from '../../support/text/shell.js';
 import type { Redraw } from '../replay/redraws.js';
+import { abridged } from './unchecked.js';
+
+export function redrawnFiles({ files }: Redraw): string {
+  return list(abridged(files));
+}
 
 /** Returns the line that a user can type in the working folder to redraw a figure. */
 export function redrawCommand(redraw: Redraw, shell: UserShell): string {
-  const { figure, commands, directory } = redraw;
+  const { figures, commands, directory } = redraw;
   const line = commands.map((words) => typedCommand(words, shell)).join(' | ');
   // Git removes a folder together with its last file.
-  const hasFolder = existsSync(dirname(figure.absolute));
-  const steps = hasFolder ? [line] : [makeFolder(dirname(figure.path), shell), line];
+  const homeless = figures.filter(({ absolute }) => !existsSync(dirname(absolute)));
+  const folders = new Set(homeless.map(({ path }) => dirname(path)));
+  const steps = [...[...folders].map((folder) => makeFolder(folder, shell)), line];
   return inDirectory(directory, steps, shell);
 }
 

@@ -19,6 +19,7 @@ import { type ReplayedScenario, replayAll } from '../../../scenario/replay/repla
 import { scenariosAnswer } from '../../../scenario/report/answer.js';
 import { listAnswer } from '../../../scenario/report/listing.js';
 import { noScenarioError, planNotes } from '../../../scenario/report/unchecked.js';
+import { allCodes } from '../../topics.js';
 import type { Io } from '../io.js';
 import { bundledScenarios } from './bundled.js';
 import { type ReplayDisplay, showEachResult, showProgressLine } from './display.js';
@@ -178,7 +179,7 @@ async function scenarios(
   const replayed = await replayPlan(io, context, plan, options, display).finally(display.end);
 
   const { argv, shell = 'posix' } = context;
-  const finished = { plan, replayed, options, argv, shell };
+  const finished = { plan, replayed, options, codes: await allCodes(), argv, shell };
   return { ...scenariosAnswer(finished), stderr: () => display.closingNotes(finished) };
 }
 

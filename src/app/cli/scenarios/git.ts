@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { portablePath, realPathOf } from '../../../scenario/location.js';
 import { groupBy } from '../../../support/collections/groups.js';
 
 /* Asks Git about the repository that a path is in. Nothing counts as ignored unless Git says so. */
@@ -56,10 +57,14 @@ export class IgnoredFolders {
 
 /** Whether a file is untracked, and the repository that it is in ignores it. */
 export function isIgnoredByGit(path: string): boolean {
-  if (repositoryOf(dirname(resolve(path))) === undefined) {
+  // The file's folder need not exist yet.
+  const folder = realPathOf(dirname(path));
+  const repository = repositoryOf(folder);
+  if (repository === undefined) {
     return false;
   }
-  const answer = askGit(dirname(path), ['check-ignore', '--stdin'], [basename(path)]);
+  const file = portablePath(repository, join(folder, basename(path)));
+  const answer = askGit(repository, ['check-ignore', '--stdin'], [file]);
   return 'paths' in answer && answer.paths.length > 0;
 }
 

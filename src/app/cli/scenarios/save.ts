@@ -10,9 +10,10 @@ import { environmentOf } from '../../../scenario/permissions.js';
 import type { ReplayPlan } from '../../../scenario/plan/plan.js';
 import { isMishap } from '../../../scenario/replay/new-expectation.js';
 import type { PipelineRunner } from '../../../scenario/replay/pipeline.js';
-import type { Redraw } from '../../../scenario/replay/redraws.js';
+import { mayBeEditedByHand, type Redraw } from '../../../scenario/replay/redraws.js';
 import type { RedrawnFigure, ReplayedScenario } from '../../../scenario/replay/replay.js';
 import { replayForUpdate } from '../../../scenario/replay/update.js';
+import { redrawnFiles } from '../../../scenario/report/redraw-command.js';
 import { visible } from '../../../support/text/escape.js';
 import { allCodes } from '../../topics.js';
 import { DiskFiles } from '../files/disk-files.js';
@@ -29,8 +30,8 @@ export async function updateAndSave(
   runner: PipelineRunner,
 ): Promise<readonly ReplayedScenario[]> {
   const backups = new Backups(context.files);
-  const redraw = (outdated: Redraw): Promise<RedrawnFigure | undefined> =>
-    redrawFigure(outdated, runner, backups).catch((error: unknown) => noteFailure(context, error));
+  const redraw = (outdated: Redraw): Promise<readonly RedrawnFigure[]> =>
+    redrawFigures(outdated, runner, backups).catch((error: unknown) => noteFailure(context, error));
   const replayed = await replayForUpdate(plan, options, {
     runner,
     redraw,
@@ -51,21 +52,24 @@ export function saveScenario(io: Io, manifest: string, scenario: Scenario): Prom
 }
 
 /**
- * Runs the commands that write a figure, with the permission to write in the working folder.
- * @throws CommandError if the figure or its copy cannot be written
+ * Runs the commands that write figures, with the permission to write in the working folder.
+ * @throws CommandError if a figure or its copy cannot be written
  */
-async function redrawFigure(
+async function redrawFigures(
   redraw: Redraw,
   runner: PipelineRunner,
   backups: Backups,
-): Promise<RedrawnFigure> {
-  const { file, commands, directory } = redraw;
+): Promise<readonly RedrawnFigure[]> {
+  const { commands, directory } = redraw;
   const { files } = backups;
-  await files.makeFolder(dirname(file));
+  const redrawn: RedrawnFigure[] = [];
+  for (const file of [...redraw.files, ...redraw.otherFiles]) {
+    await files.makeFolder(dirname(file));
+    const previous = mayBeEditedByHand(redraw, file) && (await bytesToReplace(files, file));
+    redrawn.push({ file, copy: previous ? await backups.keep(file, previous) : undefined });
+  }
 
-  const previous = mayBeEditedByHand(redraw) ? await bytesToReplace(files, file) : undefined;
-  const copy = previous && (await backups.keep(file, previous));
-
+  const file = redrawnFiles(redraw);
   const environment = environmentOf({ folder: '.', isTrusted: true });
   const reply = await runner.run({ commands, directory, environment, figures: [] });
   if (typeof reply === 'string') {
@@ -75,18 +79,14 @@ async function redrawFigure(
     const failure = reply.reports.find((report) => report.failure)?.failure;
     throw failure ? new CommandError(failure) : unwritable(file, 'its command has crashed');
   }
-  return { file, copy };
-}
-
-/** People edit a figure in LaTeX, and the proofs that `generate` and `expand` write. */
-function mayBeEditedByHand({ file, commands }: Redraw): boolean {
-  return commands.at(-1)?.[0] !== 'draw' || /\.tex$/i.test(file);
+  return redrawn;
 }
 
 /** A figure that cannot be redrawn stays outdated, so its scenario fails. */
-async function noteFailure(context: Context, error: unknown): Promise<undefined> {
+async function noteFailure(context: Context, error: unknown): Promise<readonly []> {
   if (!(error instanceof CommandError)) {
     throw error;
   }
   await context.note(`note: ${visible(error.diagnostic.message)}\n`);
+  return [];
 }

@@ -3,7 +3,6 @@ import { PassThrough } from 'node:stream';
 import { locate } from '../../../../scenario/location.js';
 import type {
   CommandReport,
-  FileComparison,
   Pipeline,
   PipelineReply,
 } from '../../../../scenario/replay/pipeline.js';
@@ -12,7 +11,7 @@ import { createInterruptHolder, exitWithSignal } from '../../interrupts.js';
 import { ClosedPipe, Interrupted, type Io, type Output } from '../../io.js';
 import { run } from '../../run.js';
 import { commandReport } from './command-report.js';
-import { compareOutput } from './compare-output.js';
+import { compareOutputs, digestOf } from './compare-output.js';
 
 /* The process of a `ScenarioWorker`. It runs each pipeline that it is sent, and replies. */
 
@@ -31,7 +30,7 @@ function reply(message: PipelineReply): void {
 
 /** The commands take turns, so that a long stream never has to fit in memory. */
 async function runPipeline(pipeline: Pipeline): Promise<PipelineReply> {
-  const { commands, directory, environment, figures } = pipeline;
+  const { commands, directory, environment, figures, repeatableCommands = [] } = pipeline;
   if (!existsSync(directory)) {
     return `could not start: no folder ${directory}`;
   }
@@ -59,7 +58,7 @@ async function runPipeline(pipeline: Pipeline): Promise<PipelineReply> {
       const input = itemAt(inputs, i);
       const output = inputs[i + 1];
       const closed = (output?.closed ?? new AbortController()).signal;
-      const stage = await runCommand(words, figures, {
+      const stage = await runCommand(words, figures, repeatableCommands.includes(i), {
         ...shared,
         ...(i > 0 && { peekStdin: () => 'pipe' as const }),
         stdin: input.read(),
@@ -86,12 +85,13 @@ async function runPipeline(pipeline: Pipeline): Promise<PipelineReply> {
 async function runCommand(
   words: readonly string[],
   figures: readonly string[],
+  isRepeatable: boolean,
   io: Omit<Io, 'stderr'>,
 ): Promise<{ readonly exit: number; readonly stderr: string; readonly report: CommandReport }> {
   const stderr = new CapturedOutput();
-  const comparisons: FileComparison[] = [];
+  const digests = new Map<string, string>();
   const writeDiscarded: Io['writeDiscarded'] = async (path, produce) => {
-    comparisons.push(...(await compareOutput(path, produce, figures)));
+    digests.set(path, await digestOf(produce));
   };
   const pathsRead = new Set<string>();
   const onRead = (path: string): void => void pathsRead.add(path);
@@ -101,7 +101,9 @@ async function runCommand(
     report = await commandReport(answered);
   });
   const filesRead = [...pathsRead].map((path) => locate(path));
-  return { exit, stderr: stderr.text, report: { ...report, comparisons, filesRead } };
+  const { format = 'text' } = report;
+  const outputs = await compareOutputs(digests, figures, { isRepeatable, format });
+  return { exit, stderr: stderr.text, report: { ...report, ...outputs, filesRead } };
 }
 
 /** Connects two commands. A write waits until the reader has caught up, or has ended. */
