@@ -9,16 +9,14 @@ import { EditGate } from '../fix/gate.js';
 import { type HintedFix, hintedFix } from '../fix/hinted-fix.js';
 import type { FaultCause } from './cause.js';
 import type { Diagnosis } from './diagnosis.js';
-import { proseFix } from './prose-fix.js';
 import { remedyEdits } from './remedy.js';
 
 /** An error with the edit that removes it, and a hint that introduces that edit. */
 export type FixedError = Diagnostic & Required<Pick<Diagnostic, 'fix'>>;
 
 /**
- * Returns the error with this index and its fix, if there is one. Prose becomes comments. Any other
- * error gets the edit that its hint spells out, unless the search finds one that completes the
- * proof.
+ * Returns the error with this index and its fix, if there is one. That is the edit that its hint
+ * spells out, unless the search finds one that completes the proof.
  */
 export async function errorFix(
   { shown, diagnostics, causes }: Diagnosis,
@@ -29,11 +27,6 @@ export async function errorFix(
   const cause = causes[index];
   if (!diagnostic || !fault) {
     return undefined;
-  }
-
-  const prose = cause?.isBeyondFix ? undefined : await proseFix(shown, fault);
-  if (prose) {
-    return { ...diagnostic, ...prose };
   }
 
   const hinted = await tryHint(shown, fault, cause);

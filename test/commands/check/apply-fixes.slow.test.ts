@@ -292,18 +292,15 @@ test.each([
   expect(Buffer.from(await files.readWhole('a.chain')).toString()).toBe(text);
 });
 
-test('one run of --fix turns a proof with a title and sentences into an accepted one', async () => {
+test('--fix turns no prose into comments, because it may be a claim', async () => {
   const path = join(folder, 'prose.chain');
-  const fixed = [
-    '# Homework 3',
+  const text = [
     'n=3 f=1',
-    '# We flip one input at a time.',
-    'α^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1} # (by the slides)',
-    '# QED',
+    'Assume send omissions.',
+    'α^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i = α^{i+1} (only when i < 2)',
   ].join('\n');
-  writeFileSync(path, fixed.replaceAll('# ', ''));
+  writeFileSync(path, text);
 
-  expect((await sameview(['check', path])).stdout).toMatch(/^invalid/m);
-  expect((await sameview(['check', path, '--fix'])).exit).toBe(0);
-  expect(read(path)).toBe(fixed);
+  expect((await sameview(['check', path, '--fix'])).exit).toBe(2);
+  expect(read(path)).toBe(text);
 });
