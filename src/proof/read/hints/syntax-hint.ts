@@ -239,7 +239,9 @@ export function notALink(text: string, at: Position, typed = text): SyntaxAdvice
   // A line is probably prose if it has a word before its first digit. A second model line is no
   // link either.
   if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=)/iu.test(line)) {
-    const hint = 'delete this line, or start it with # to make it a comment';
+    const hint = /[~≈]|:=|[\^_]\S*\s*=/.test(line)
+      ? 'keep the notation, and move the words to the end of the line, after a #'
+      : 'delete this line, or start it with # to make it a comment';
     const message = mistake ?? `expected a link, found ${found}`;
     return { diagnostic: diagnosticOf('format.syntax', at, message, hint) };
   }
