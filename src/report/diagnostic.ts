@@ -5,25 +5,36 @@ import type { Style } from './style.js';
 
 /**
  * Formats a diagnostic like a compiler: `file:line:column: code: message`, then the source line if
- * the style can supply it, then the hint. File names and messages are treated as untrusted text.
+ * the style can supply it, then the hint, then one line for each later unreadable line. File names
+ * and messages are treated as untrusted text.
  */
 export function renderDiagnostic(
   diagnostic: Diagnostic,
   source: string | undefined,
   style: Style,
 ): string {
-  const { code, at, message } = diagnostic;
-  const place = [
-    ...(source === undefined ? [] : [visible(source)]),
-    ...(at ? [at.line, at.column] : []),
-  ].join(':');
-  const heading = `${place === '' ? 'sameview' : place}: ${style.bad(code)}: ${visible(message)}`;
+  const { at, others = [] } = diagnostic;
+  const heading = renderHeading(diagnostic, source, style);
   const excerpt =
     at && source !== undefined
       ? renderExcerpt(at, (line) => style.sourceLine?.(source, line), style)
       : undefined;
   const advice = renderAdvice(diagnostic, style);
-  return [heading, excerpt, advice].filter((it) => it !== undefined).join(excerpt ? '\n\n' : '\n');
+  const later = others.map((other) => renderHeading(other, source, style)).join('\n');
+  const parts = [heading, excerpt, advice, later || undefined];
+  return parts.filter((part) => part !== undefined).join(excerpt ? '\n\n' : '\n');
+}
+
+function renderHeading(
+  { code, at, message }: Diagnostic,
+  source: string | undefined,
+  style: Style,
+): string {
+  const place = [
+    ...(source === undefined ? [] : [visible(source)]),
+    ...(at ? [at.line, at.column] : []),
+  ].join(':');
+  return `${place === '' ? 'sameview' : place}: ${style.bad(code)}: ${visible(message)}`;
 }
 
 /** The hint, followed by the new lines of its fix. */

@@ -116,9 +116,10 @@ function resultOf(findings: readonly Finding[], warnings: readonly Warning[] = [
   }
 
   // GitLab shows only the body, so that repeats the message.
-  const lines = errors.flatMap(({ source, diagnostic: { fix, ...error } }) => [
+  const lines = errors.flatMap(({ source, diagnostic: { fix, others = [], ...error } }) => [
     ...renderDiagnostic(error, source, PLAIN).split('\n'),
     ...fixLines(fix),
+    ...others.map(({ hint: _, ...other }) => renderDiagnostic(other, source, PLAIN)),
   ]);
   const { code, message } = first.diagnostic;
   const attributes = `type="${code}" message="${escapeXml(message)}"`;

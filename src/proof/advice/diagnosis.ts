@@ -1,6 +1,7 @@
 import { itemAt } from '../../support/collections/item-at.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 import type { RejectedChain } from '../check/checked-chain.js';
+import { withLaterErrors } from '../check/later-errors.js';
 import { asPieces } from '../check/pieces.js';
 import { explainFaults, type Hints, ON_MODEL_LINE } from '../faults/explain-fault.js';
 import { isForbiddenGap } from '../faults/faults.js';
@@ -42,7 +43,8 @@ export async function diagnosisOf(
       ...(isForbiddenGap(itemAt(shown.faulty.faults, index)) && { code: 'claim.gap' }),
     }),
   );
-  return { shown, isInPieces, diagnostics: [first!, ...others], causes };
+  const diagnostics = [withLaterErrors(first!, shown.source), ...others] as const;
+  return { shown, isInPieces, diagnostics, causes };
 }
 
 /** The first error of a chain that a command cannot use. */

@@ -32,7 +32,15 @@ export interface Diagnostic {
    * wrongly. It lists the checker's errors, which are the ones that a scenario records.
    */
   readonly asWritten?: readonly Pick<Diagnostic, 'code' | 'at'>[];
+  /**
+   * Up to `MAX_OTHERS` later unreadable lines. Reports list them, but JSON does not.
+   * @internal
+   */
+  readonly others?: readonly Diagnostic[];
 }
+
+/** How many unreadable lines are listed after the first. @internal */
+export const MAX_OTHERS = 10;
 
 /** A change to an input that removes an error. */
 export interface Fix {
@@ -74,6 +82,11 @@ export function diagnosticOf(
   hint?: string,
 ): Diagnostic {
   return { code, at, message, ...(hint === undefined ? {} : { hint }) };
+}
+
+/** A diagnostic without the later unreadable lines. @internal */
+export function withoutOthers({ others: _, ...diagnostic }: Diagnostic): Diagnostic {
+  return diagnostic;
 }
 
 /** Makes a diagnostic's message name the instance that it is about, if there are several. */

@@ -46,9 +46,14 @@ export function diffOf({ lines, removed = [] }: Fix): readonly DiffLine[] {
   ];
 }
 
-/** A message with its hint and the lines of its fix, for a report that quotes no source. */
-export function messageWithAdvice({ message, hint, fix }: Omit<Diagnostic, 'code' | 'at'>): string {
-  return [hint === undefined ? message : `${message} (${hint})`, ...fixLines(fix)].join('\n');
+/** A message with its hint, its fix and any later errors, for a report that quotes no source. */
+export function messageWithAdvice(diagnostic: Omit<Diagnostic, 'code' | 'at'>): string {
+  const { message, hint, fix, others = [] } = diagnostic;
+  return [
+    hint === undefined ? message : `${message} (${hint})`,
+    ...fixLines(fix),
+    ...others.map((other) => `line ${other.at?.line}: ${other.message}`),
+  ].join('\n');
 }
 
 export function fixLines(fix: Fix | undefined): readonly string[] {

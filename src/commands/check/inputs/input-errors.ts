@@ -2,6 +2,7 @@ import { type Answer, listedAnswers } from '../../../report/answer.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { groupBy } from '../../../support/collections/groups.js';
 import { itemAt } from '../../../support/collections/item-at.js';
+import { withoutOthers } from '../../../support/input/diagnostic.js';
 import { secondsSince, type TaskDescription } from '../../../support/work.js';
 import { CommandError } from '../../framework/command-error.js';
 import type { Context } from '../../framework/host/context.js';
@@ -72,7 +73,7 @@ export function errorVerdict({ source, error, seconds }: InputError): Answer {
       verified: false,
       shortfalls: [],
       file: source,
-      diagnostics: [diagnostic],
+      diagnostics: [withoutOthers(diagnostic)],
     },
     findings: [{ source: place, diagnostic, seconds }],
   };

@@ -1,6 +1,7 @@
 import type { Answer } from '../../../report/answer.js';
 import { renderDiagnostic } from '../../../report/diagnostic.js';
 import { isIncomplete } from '../../../support/input/code-kinds.js';
+import { withoutOthers } from '../../../support/input/diagnostic.js';
 import type { CommandError } from '../command-error.js';
 import { DIAGNOSTICS, reportFields } from '../declare/result.js';
 
@@ -19,7 +20,7 @@ export function failedAnswer(
     data: {
       verdict: JUDGES_PROOFS.includes(command) ? outcome : 'invalid',
       source,
-      diagnostics: [diagnostic],
+      diagnostics: [withoutOthers(diagnostic)],
     },
     findings: [{ source: source ?? `sameview ${command}`, diagnostic }],
   };
