@@ -253,12 +253,12 @@ class Scope {
         path,
         `expected a process, but ${name} is a number`,
       );
-    throw new ResolveError(
-      'proof.unknown-name',
-      path,
-      `unknown process ${name}`,
-      `name it with "for each other ${name}, lowest first:" or "let ${name} be the lowest other"`,
-    );
+    const loop = `"for each other ${name}, lowest first:"`;
+    const hint =
+      path[2] === 'from' || path[2] === 'to'
+        ? `make ${name} a parameter of the lemma, and use the lemma inside ${loop}`
+        : `name it with ${loop} or "let ${name} be the lowest other"`;
+    throw new ResolveError('proof.unknown-name', path, `unknown process ${name}`, hint);
   }
 
   #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {

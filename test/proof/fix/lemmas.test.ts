@@ -57,3 +57,27 @@ test('a guess that only gets further does not replace the hint that names the ca
   expect(words).toContain('silence the sender from the next round first');
   expect(words).not.toContain('did you mean');
 });
+
+test('an edit that only gets further is not offered', async () => {
+  const draft = PROOF.with(9, '    silence(p) from round k+2')
+    .with(17, '    p proposes 0')
+    .with(18, '    undo silence(p) from round 2');
+  expect(await wordsOf(draft)).not.toContain('did you mean');
+});
+
+test('an edit is offered if a second one completes the proof', async () => {
+  const draft = PROOF.with(9, '    silence(p) from round k+2').with(17, '    p proposes 0');
+  expect(await wordsOf(draft)).toContain('One more edit then completes the proof.');
+});
+
+test.each([
+  ['an argument', PROOF.toSpliced(10, 4, ...PROOF.slice(11, 14).map((line) => line.slice(2)))],
+  ['a receiver', PROOF.toSpliced(6, 2, '    remove p->q in round k')],
+])('an unknown process as %s is shown a loop, and is not renamed', async (_, draft) => {
+  expect(await wordsOf(draft)).toContain('name it with "for each other q');
+});
+
+test('an unknown process in what a lemma claims is to become a parameter', async () => {
+  const words = await wordsOf(PROOF.with(4, '  to: p reaches all but q in round k'));
+  expect(words).toContain('make q a parameter of the lemma, and use the lemma inside "for each');
+});

@@ -27,3 +27,28 @@ test('a wrong proof keeps its hint if there are enough processes for its rounds'
     'sameview/proof 1\n\ntheorem:\n  for each other p, lowest first:\n    p proposes 1\n';
   expect(await hintFor(text, { n: 4, f: 3, rounds: 2 })).toMatch(/^silence a process from round 1/);
 });
+
+test.each([
+  ['drop(p, q)', 'here p0 reaches all but p1 in round 1, but "from" says that p0 does not fail'],
+  [
+    'idle(q)',
+    'here p0 reaches all but p1 in round 1, but it is not an argument, and any other process ' +
+      'must be correct, or silent from round 1',
+  ],
+])('if %s cannot start, the hint names the failure that differs', async (use, hint) => {
+  const text = `sameview/proof 1
+lemma drop(p, q) from round k:
+  from: nobody fails
+  to: p reaches all but q in round k
+  remove p->q in round k
+lemma idle(p) from round k:
+  from: nobody fails
+  to: nobody fails
+  do nothing
+theorem:
+  let p be the lowest other
+  let q be the lowest other
+  drop(p, q) from round 1
+  ${use} from round 1`;
+  expect(await hintFor(text, { n: 4, f: 1, rounds: 1 })).toBe(hint);
+});
