@@ -264,7 +264,7 @@ test('--update does not accept that a drawn proof has become false', async () =>
   const { run, write } = await projectWithFigure();
   write('p.chain', FALSE_PROOF);
   await run(DRAW);
-  expect(await run('scenarios checks --update')).toEqual(outcome(1, 'no longer requires a proof'));
+  expect(await run('scenarios checks --update')).toEqual(outcome(1, 'scenario.lost-proof'));
 });
 
 test('"files" follows a command that was edited', async () => {
