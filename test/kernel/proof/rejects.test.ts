@@ -36,7 +36,6 @@ const INVALID: Slips = {
     ],
     ['a line is indented by a tab', '7:1', { 7: '\tsilence(p) from round k+1' }],
     ['a line is indented like none above it', '8:6', { 8: '     silence(p) from round k+1' }],
-    ['the order of a loop is left out', '8:21', { 8: '    for each other q:' }],
     ['a loop has no colon', '8:36', { 8: '    for each other q, highest first' }],
     ['the arrow is written otherwise', '10:15', { 10: '      remove p=>q in round k' }],
     ['a sign means nothing', '10:21', { 10: '      remove p→q in @round k' }],

@@ -14,7 +14,12 @@ import type {
   Statement,
   Sum,
 } from '../../../kernel/proof/proof.js';
-import { diagnosticOf, type Invalid, type Position } from '../../../support/input/diagnostic.js';
+import {
+  type Diagnostic,
+  diagnosticOf,
+  type Invalid,
+  type Position,
+} from '../../../support/input/diagnostic.js';
 import { SourcePositions } from './source-positions.js';
 import { attempt, Cursor, type Line, ParseError, tokenize } from './tokens.js';
 
@@ -33,6 +38,25 @@ export interface Parsed {
 export function parse(lines: readonly Line[], end: Position): Parsed | Invalid {
   const parser = new Parser(dedent(lines), end);
   return attempt(() => ({ proof: parser.proof(), places: parser.places }));
+}
+
+/** The syntax error that a line has wherever it is placed, and whatever lines surround it. */
+export function errorInLine(line: Line): Diagnostic | undefined {
+  const end = { line: line.number + 1, column: 1 };
+  const result = attempt(() => new Parser([{ ...line, indent: 0 }], end).anyLine());
+  return result?.diagnostic.at === end ? undefined : result?.diagnostic;
+}
+
+export const ROUND_LOOP_HINT =
+  'use induction instead of a loop over rounds: a lemma for round k can use itself from round k+1';
+
+/** Whether a line tries to loop over rounds, as in `for each round k` or `for k from 1 to f`. */
+export function isRoundLoop({ tokens }: Line): boolean {
+  const words = tokens.map(({ text }) => text);
+  const isLoop = /^(?:for|foreach|forall|while|repeat)$/.test(words[0]!) && words[1] !== '(';
+  const hasRounds =
+    words.slice(1, 4).includes('round') || words.includes('rounds') || words.includes('f');
+  return isLoop && hasRounds && !words.includes('other') && !words.includes('others');
 }
 
 /** Removes indentation that all lines share, as in a pasted quotation. */
@@ -86,6 +110,15 @@ class Parser {
         'indent this line if it belongs to the theorem, and put every lemma above the theorem',
       );
     return this.places.mark({ lemmas, theorem }, START);
+  }
+
+  /** Parses the next line as the kind of line that its first word announces. */
+  anyLine(): undefined {
+    if (this.#startsWith('lemma') || this.#startsWith('theorem')) this.proof();
+    else if (this.#startsWith('from')) this.#failures('from', 0);
+    else if (this.#startsWith('to')) this.#failures('to', 0);
+    else if (this.#startsWith('else')) this.#otherwise(0);
+    else this.#statements(0);
   }
 
   /** Parses a sum, such as `k+1`, that fills the rest of the line. */
@@ -212,6 +245,10 @@ class Parser {
   }
 
   #statementAt(cursor: Cursor, indent: number): Statement<string> {
+    if (isRoundLoop(cursor.line)) {
+      const message = 'the language has no loop over rounds';
+      throw new ParseError(diagnosticOf('format.syntax', cursor.here, message, ROUND_LOOP_HINT));
+    }
     if (cursor.skip('remove')) return this.#messages('remove', cursor);
     if (cursor.skip('restore')) return this.#messages('restore', cursor);
     if (cursor.skip('undo'))
@@ -291,9 +328,9 @@ class Parser {
     const of: ProcessSelection<string> = isEachOther
       ? { kind: 'others' }
       : this.#selection(cursor, 'a set of processes');
-    cursor.word(',', '", lowest first" or ", highest first"');
-    const first = this.#lowestOrHighest(cursor);
-    cursor.word('first');
+    const hasOrder = cursor.skip(',');
+    const first = hasOrder ? this.#lowestOrHighest(cursor) : 'lowest';
+    if (hasOrder) cursor.word('first');
     return this.places.mark(
       { kind: 'for', name, of, first, body: this.#block(cursor, indent) },
       at,

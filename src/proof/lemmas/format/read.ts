@@ -21,7 +21,7 @@ import {
   TextReader,
 } from '../../../support/input/text-reader.js';
 import { firstOfLine, modelGrammar, modelOfLine } from '../../read/model-line.js';
-import { parse } from './parse.js';
+import { errorInLine, parse } from './parse.js';
 import { type ProofResult, type ProofSource, type ReadProof, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
 
@@ -84,11 +84,16 @@ const FIXED: Readonly<Record<string, string | undefined>> = {
   deadline: undefined,
 };
 
+/** Maximum number of unreadable lines that are listed after the first. */
+const MAX_OTHERS = 10;
+
 /** The text format for proofs: an optional model line, then the lemmas and the theorem. */
 class ProofGrammar implements TextGrammar<ProofResult> {
   readonly format = 'proof';
   readonly isProse = isProseAroundLemmas;
   readonly #lines: Line[] = [];
+  /** The errors of the lines that could not be split into tokens. */
+  readonly #tokenErrors: Diagnostic[] = [];
   #usesTabs: boolean | undefined;
   statedModel: Model | undefined;
 
@@ -113,22 +118,46 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     return modelDiagnostic(this.statedModel, line.at);
   }
 
-  line(line: TextLine, normalize: Normalizer): Invalid | undefined {
+  line(line: TextLine, normalize: Normalizer): ProofResult | undefined {
     if (line.indent > 0) this.#usesTabs ??= line.text[0] === '\t';
     let tokens = tokenize(line, this.#usesTabs);
     const plain = 'kind' in tokens ? normalize(line) : undefined;
     if (plain) tokens = tokenize(plain, this.#usesTabs);
-    if ('kind' in tokens) return tokens;
-    this.#lines.push(tokens);
-    return undefined;
+    if ('kind' in tokens) this.#tokenErrors.push(tokens.diagnostic);
+    else this.#lines.push(tokens);
+    const hasEnoughErrors = this.#tokenErrors.length > MAX_OTHERS;
+    return hasEnoughErrors ? this.end({ line: line.number, column: 1 }) : undefined;
   }
 
   end(end: Position): ProofResult {
     const parsed = parse(this.#lines, end);
-    if ('kind' in parsed) return parsed;
+    const [tokenError] = this.#tokenErrors;
+    if (tokenError && !('kind' in parsed && byLine(parsed.diagnostic, tokenError) < 0))
+      return this.#withOthers(tokenError);
+    if ('kind' in parsed) return this.#withOthers(parsed.diagnostic);
     const { proof, places } = parsed;
     return resolved(proof, this.statedModel, (path) => places.at(proof, path));
   }
+
+  /** Each later line is parsed alone, so that its error cannot follow from an earlier one. */
+  #withOthers(first: Diagnostic): Invalid {
+    const others = this.#lines
+      .flatMap((line, i) => (continues(line, this.#lines[i - 1]) ? [] : (errorInLine(line) ?? [])))
+      .concat(this.#tokenErrors)
+      .filter((other) => byLine(first, other) < 0)
+      .sort(byLine)
+      .slice(0, MAX_OTHERS);
+    return toInvalid(others.length > 0 ? { ...first, others } : first);
+  }
+}
+
+function byLine(a: Diagnostic, b: Diagnostic): number {
+  return a.at!.line - b.at!.line;
+}
+
+/** Whether a line is the rest of the line above, which then has an error of its own. */
+function continues(line: Line, above: Line | undefined): boolean {
+  return above?.number === line.number - 1 && ['and', ','].includes(above.tokens.at(-1)!.text);
 }
 
 /** Whether a line neither starts a lemma or the theorem, nor belongs to one. */
