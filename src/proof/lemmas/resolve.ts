@@ -258,7 +258,9 @@ class Scope {
       path[2] === 'from' || path[2] === 'to'
         ? `make ${name} a parameter of the lemma, and use the lemma inside ${loop}`
         : `name it with ${loop} or "let ${name} be the lowest other"`;
-    throw new ResolveError('proof.unknown-name', path, `unknown process ${name}`, hint);
+    const known =
+      this.#processes.length > 0 ? `; the lines above name ${list(this.#processes)}` : '';
+    throw new ResolveError('proof.unknown-name', path, `unknown process ${name}`, hint + known);
   }
 
   #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {

@@ -4,6 +4,7 @@ import { LemmaDraft } from '../../../src/proof/fix/lemmas/draft.js';
 import { slipsOn } from '../../../src/proof/fix/lemmas/edits.js';
 import { formsHint, syntaxFixes } from '../../../src/proof/fix/lemmas/forms.js';
 import { editedLines } from '../../../src/support/input/fix.js';
+import { sameview } from '../../app/cli/sameview.js';
 
 /** The hint for a line below a lemma's header, and the line after each possible fix. */
 function adviceFor(line: string): { hint: string; fixed: readonly string[] } {
@@ -34,8 +35,21 @@ test('a line that fits no form gets the grammar and the page of the manual', () 
   );
 });
 
-test.each(['for each round j:', 'for k in 1..f:'])('"%s" stays a loop over rounds', (line) => {
-  expect(adviceFor(line)).toEqual({ hint: expect.stringContaining('induction'), fixed: [] });
+test.each(['for each round j:', 'for k in 1..f:', 'for k from rounds down to 1:', 'while k < f:'])(
+  '"%s" is told to use induction, and gets no fix',
+  async (line) => {
+    const stdin = `sameview/proof 1\nn=4 f=2\ntheorem:\n  ${line}\n    do nothing\n`;
+    const { stdout } = await sameview('check -', { stdin });
+    expect(stdout).toMatch(/no loop over rounds.*itself from round k\+1/s);
+    expect(adviceFor(line).fixed).toEqual([]);
+  },
+);
+
+test('a later unreadable line is listed with its form, and prose is told to be a comment', async () => {
+  const stdin = 'sameview/proof 1\nn=4 f=2\nBy induction\ntheorem:\n  drop p->q in round 1\n';
+  const { stdout } = await sameview('check -', { stdin });
+  expect(stdout).toContain('start it with # if it is a comment');
+  expect(stdout).toMatch(/:5:\d+: .*"remove p->q in round 1" removes one message/);
 });
 
 test('a corrected line keeps every name and number', () => {

@@ -1,6 +1,6 @@
 import { editedLines } from '../../../support/input/fix.js';
 import { closest } from '../../../support/text/closest.js';
-import { errorInLine, isRoundLoop, ROUND_LOOP_HINT } from '../../lemmas/format/parse.js';
+import { errorInLine } from '../../lemmas/format/parse.js';
 import { KEYWORDS, type Line } from '../../lemmas/format/tokens.js';
 import type { FixCandidate } from '../draft.js';
 import { isName, LemmaDraft, RELATIONS, replacingRow } from './draft.js';
@@ -201,9 +201,17 @@ function statementsOf(form: StatementForm, draft: LemmaDraft, row: Line): readon
   });
 }
 
+/** Whether an unreadable row tries to loop over rounds, as in `for k from 1 to f`. */
+export function isRoundLoop({ tokens }: Line): boolean {
+  const words = tokens.map(({ text }) => text);
+  const isLoop = /^(?:for|foreach|forall|while|repeat)$/.test(words[0]!) && words[1] !== '(';
+  const hasRounds =
+    words.slice(1, 4).includes('round') || words.includes('rounds') || words.includes('f');
+  return isLoop && hasRounds && !words.includes('other') && !words.includes('others');
+}
+
 /** Shows a row in the nearest forms, or else their grammar. Undefined if no form is near. */
 export function formsHint(draft: LemmaDraft, row: Line): string | undefined {
-  if (isRoundLoop(row)) return ROUND_LOOP_HINT;
   const forms = nearestForms(draft, row);
   const [nearest] = forms;
   if (nearest === undefined) return undefined;

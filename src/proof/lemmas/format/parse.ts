@@ -47,18 +47,6 @@ export function errorInLine(line: Line): Diagnostic | undefined {
   return result?.diagnostic.at === end ? undefined : result?.diagnostic;
 }
 
-export const ROUND_LOOP_HINT =
-  'use induction instead of a loop over rounds: a lemma for round k can use itself from round k+1';
-
-/** Whether a line tries to loop over rounds, as in `for each round k` or `for k from 1 to f`. */
-export function isRoundLoop({ tokens }: Line): boolean {
-  const words = tokens.map(({ text }) => text);
-  const isLoop = /^(?:for|foreach|forall|while|repeat)$/.test(words[0]!) && words[1] !== '(';
-  const hasRounds =
-    words.slice(1, 4).includes('round') || words.includes('rounds') || words.includes('f');
-  return isLoop && hasRounds && !words.includes('other') && !words.includes('others');
-}
-
 /** Removes indentation that all lines share, as in a pasted quotation. */
 function dedent(lines: readonly Line[]): readonly Line[] {
   const margin = lines.reduce((least, { indent }) => Math.min(least, indent), Infinity);
@@ -102,7 +90,10 @@ class Parser {
     this.#closeBlock(0);
     while (this.#startsWith('lemma')) lemmas.push(this.#lemma());
     const cursor = this.#beginLine(0, '"lemma" or "theorem:"');
-    cursor.word('theorem', '"lemma" or "theorem:"');
+    if (!cursor.skip('theorem')) {
+      const hint = 'indent this line if it is a statement, or start it with # if it is a comment';
+      throw cursor.unexpected('"lemma" or "theorem:"', hint);
+    }
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
     if (this.#line)
       throw new Cursor(this.#line).unexpected(
@@ -245,10 +236,6 @@ class Parser {
   }
 
   #statementAt(cursor: Cursor, indent: number): Statement<string> {
-    if (isRoundLoop(cursor.line)) {
-      const message = 'the language has no loop over rounds';
-      throw new ParseError(diagnosticOf('format.syntax', cursor.here, message, ROUND_LOOP_HINT));
-    }
     if (cursor.skip('remove')) return this.#messages('remove', cursor);
     if (cursor.skip('restore')) return this.#messages('restore', cursor);
     if (cursor.skip('undo'))

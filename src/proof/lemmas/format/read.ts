@@ -6,6 +6,7 @@ import {
   type Diagnostic,
   diagnosticOf,
   type Invalid,
+  MAX_OTHERS,
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
@@ -83,9 +84,6 @@ const FIXED: Readonly<Record<string, string | undefined>> = {
   uniform: '0',
   deadline: undefined,
 };
-
-/** Maximum number of unreadable lines that are listed after the first. */
-const MAX_OTHERS = 10;
 
 /** The text format for proofs: an optional model line, then the lemmas and the theorem. */
 class ProofGrammar implements TextGrammar<ProofResult> {

@@ -79,7 +79,7 @@ function unexpectedCharacter(text: string, from: number, line: number): Invalid 
     'format.syntax',
     { line, column: start + 1 },
     `unexpected character ${quote(character)}`,
-    'remove it, or put # before it to start a comment',
+    'remove it, or if it is part of a comment, start that comment with #',
   );
 }
 

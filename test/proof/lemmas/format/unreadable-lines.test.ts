@@ -40,12 +40,3 @@ test('a loop without an order takes the lowest process first', async () => {
   const { written } = await proofOf(theorem('for each other q:', '  q proposes 1'));
   expect(written.theorem).toMatchObject([{ kind: 'for', first: 'lowest' }]);
 });
-
-test.each(['for k from rounds down to 1:', 'for each round k:', 'while k < f:'])(
-  '"%s" is told to use induction',
-  async (line) => {
-    expect(await errorsIn(theorem(line, '  do nothing'))).toMatchObject([
-      { message: 'the language has no loop over rounds', hint: expect.stringContaining('k+1') },
-    ]);
-  },
-);
