@@ -27,8 +27,6 @@ export interface Diagnostic {
   readonly hint?: string;
   /** The edits that the hint proposes. The edited text has been checked. */
   readonly fix?: Fix;
-  /** Up to ten later lines that cannot be read either. */
-  readonly others?: readonly Diagnostic[];
   /**
    * Set if this error is the cause of those that the checker found, as when a lemma is used
    * wrongly. It lists the checker's errors, which are the ones that a scenario records.
