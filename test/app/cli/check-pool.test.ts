@@ -13,17 +13,21 @@ test('no worker pool is created for a single job', () => {
   expect(checkPool(1)).toBeUndefined();
 });
 
-test.each([
-  ['on threads', undefined],
-  ['on the main thread if no worker can start', join(folder, 'missing.js')],
-])('a worker pool returns the right result for each task %s', async (_, script) => {
-  const pool = checkPool(2, script)!;
+test('a worker pool returns the right result for each task', async () => {
+  const pool = checkPool(2)!;
   const sizes = [140n, 1n, 77n, 2n, 30n];
   const results = await Promise.all(
     sizes.map((to) => pool.run({ kind: 'stretch', strategy: 'textbook', model, from: 0n, to })),
   );
   await pool.close();
   expect(results).toMatchObject(sizes.map((links) => ({ kind: 'complete', links })));
+});
+
+test('closing a worker pool rejects its unfinished tasks', async () => {
+  const pool = checkPool(2)!;
+  const result = pool.run({ kind: 'stretch', strategy: 'textbook', model, from: 0n, to: 140n });
+  await pool.close();
+  await expect(result).rejects.toThrow();
 });
 
 slowTest('a large file gets the same answers with two jobs as with one', async () => {

@@ -31,7 +31,7 @@ export type CheckTaskResult<Task extends CheckTask> = Task extends BlockTask
 export interface CheckPool {
   readonly size: number;
   run<Task extends CheckTask>(task: Task): Promise<CheckTaskResult<Task>>;
-  /** Stops the threads. Unfinished tasks never settle. */
+  /** Stops the threads. Unfinished tasks are rejected. */
   close(): Promise<void>;
 }
 
