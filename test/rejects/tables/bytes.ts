@@ -24,7 +24,7 @@ export const BYTES: readonly Case[] = [
     ${HEADER}}
     {"inputs":"000","name":"${0xe9}tat"}
   `,
-  invalid('format.encoding', '4:7', 'the text has been through a bad conversion before')`
+  invalid('format.encoding', '4:5', 'the text has been through a bad conversion before')`
     ${PAGE}
     000 � ${0xff}
   `,

@@ -80,9 +80,6 @@ function plainKindOf(disk: Files, { path }: WalkedFile): FileKind | undefined {
   return isPlain ? kindOf(path, contents) : undefined;
 }
 
-/** As many bytes as it takes to recognise UTF-32, which has runs of NULs too. */
-const MIN_SEARCHED = 16;
-
 /** Two NULs in a row end the search of a file such as an image, whose name suggests no text. */
 function searchedPart(path: string, bytes: Uint8Array): Uint8Array {
   const nul = bytes.indexOf(0);
@@ -90,7 +87,7 @@ function searchedPart(path: string, bytes: Uint8Array): Uint8Array {
     return bytes;
   }
   const run = bytes.findIndex((byte, index) => byte === 0 && bytes[index + 1] === 0);
-  return run < 0 ? bytes : bytes.subarray(0, Math.max(run + 2, MIN_SEARCHED));
+  return run < 0 ? bytes : bytes.subarray(0, run + 2);
 }
 
 function mayHaveExpectation(path: string, { startText }: FileContents): boolean {

@@ -197,7 +197,7 @@ const LOGGED = byCode({
     ['an expression that is none', `${UPLOADED})\n\na {"a":1} x`, '1:1'],
     ['a separator that is no expression', `${UPLOADED}\n(\na {"a":1} x`, '2:1'],
   ],
-  'format.encoding': [['a NUL byte', 'a {"a":1}\nx\0', '2:2']],
+  'format.encoding': [['a NUL byte', 'a\0 \0{\0', '1:2']],
   'log.clock': [
     ['a clock without numbers', SENT + event('oops', 'b', '{b:one}'), '4:3'],
     ['numbers that count no events', event('x', 'a', '[1, 0]') + event('y', 'a', '[1, 1]'), '2:3'],
