@@ -125,6 +125,21 @@ test('one update redraws a proof and what is drawn from it, and keeps copies', a
   ]);
 });
 
+test('an update copies a .tex file only if it does not match its checksum', async () => {
+  const { cwd, run, read, write, record } = project();
+  await run('draw p.chain -o fig.tex');
+  await record('draw p.chain -o fig.tex');
+  write('fig.tex', read('fig.tex').replaceAll('\n', '\r\n'));
+  expect((await run('scenarios checks')).exit).toBe(0);
+
+  write('p.chain', (await sameview('generate -n 4 -f 1')).stdout);
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(0, 'was redrawn'));
+  expect(existsSync(join(cwd, '.sameview-backups'))).toBe(false);
+
+  write('fig.tex', `% mine\n${read('fig.tex')}`);
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(0, 'is a key, delete'));
+});
+
 test('a figure stays as it is if its copy cannot be made, or if there is a warning', async () => {
   const { run, read, write, record } = project();
   await record('draw p.chain -o fig.tex');

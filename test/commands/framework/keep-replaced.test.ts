@@ -1,4 +1,12 @@
-import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -7,6 +15,7 @@ import { Backups } from '../../../src/commands/framework/output/backups.js';
 import { writeKeepingCopy } from '../../../src/commands/framework/output/keep-replaced.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
+import { posixTest } from '../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -34,6 +43,63 @@ test.each([
   const second = await sameview(`${line} ${path}`);
   expect(second.stderr).not.toContain('previous');
   expect(readdirSync(hidden).sort()).toEqual(['.gitignore', '1']);
+});
+
+const SHEET = 'worksheet --seed 1 --edition 4 --exercises witness';
+
+test.each([
+  'draw -n 3 -f 1',
+  'draw -n 3 -f 1 --format beamer',
+  `${SHEET} --solution`,
+  `${SHEET} --format exam`,
+])('the .tex file of "%s" gets no copy, whatever its line ends', async (line) => {
+  const path = join(folder, 'a.tex');
+  await sameview(`${line} -o ${path}`);
+  expect(read(path)).toMatch(/[^\n]\n% sameview checksum: [\da-f]{16}\n$/);
+  write('a.tex', read(path).replaceAll('\n', '\r\n'));
+
+  expect((await sameview(`${SHEET} -o ${path}`)).exit).toBe(0);
+  expect(existsSync(hidden)).toBe(false);
+});
+
+test.each([
+  ['an edit before its checksum', (text: string) => `% mine\n${text}`],
+  ['an edit after its checksum', (text: string) => `${text}% mine\n`],
+  ['no checksum', (text: string) => text.replace(/% sameview checksum.*\n/, '')],
+])('a key with %s is copied, and a note says to delete the copy', async (_, edit) => {
+  const path = join(folder, 'hw.tex');
+  const copy = join(hidden, '1', 'hw.tex');
+  await sameview(`${SHEET} --solution -o ${path}`);
+  const edited = edit(read(path));
+  write('hw.tex', edited);
+
+  const { stderr } = await sameview(`${SHEET} -o ${path}`);
+  expect(read(copy)).toBe(edited);
+  expect(stderr).toContain(`if ${copy} is a key, delete it before you publish the folder`);
+});
+
+test('another format gets no checksum, even in a .tex file', async () => {
+  const path = join(folder, 'a.tex');
+  await sameview(`draw -n 3 -f 1 --format svg -o ${path}`);
+  expect(read(path)).toMatch(/<\/svg>\n$/);
+});
+
+posixTest('colleagues can use the copies, except for those of .tex files', async () => {
+  chmodSync(folder, 0o775);
+  await sameview(`generate -n 3 -f 1 -o ${write('mine.chain', MINE)}`);
+  await sameview(`draw -n 3 -f 1 -o ${write('mine.tex', MINE)}`);
+
+  const modes = ['.', '1', '2'].map((name) => statSync(join(hidden, name)).mode & 0o777);
+  expect(modes).toEqual([0o775, 0o775, 0o700]);
+});
+
+posixTest('the copy of a symbolic link goes next to the real file', async () => {
+  const link = join(folder, 'link.tex');
+  symlinkSync(write('private/key.tex', MINE), link);
+
+  await sameview(`draw -n 3 -f 1 -o ${link}`);
+  expect(read(join(folder, 'private/.sameview-backups/1/key.tex'))).toBe(MINE);
+  expect(existsSync(hidden)).toBe(false);
 });
 
 test('a file of 1 MiB is copied, but not a larger or an empty one, or a picture', async () => {

@@ -3,7 +3,8 @@ import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { unwritable } from '../../../commands/framework/host/files.js';
 import { Backups } from '../../../commands/framework/output/backups.js';
-import { bytesToReplace } from '../../../commands/framework/output/regular-files.js';
+import { bytesToKeep, keyNote } from '../../../commands/framework/output/keep-replaced.js';
+import { isTexFile } from '../../../commands/framework/output/regular-files.js';
 import { formatScenario, type Scenario } from '../../../scenario/format/scenario.js';
 import type { ReplayOptions } from '../../../scenario/options.js';
 import { environmentOf } from '../../../scenario/permissions.js';
@@ -31,7 +32,9 @@ export async function updateAndSave(
 ): Promise<readonly ReplayedScenario[]> {
   const backups = new Backups(context.files);
   const redraw = (outdated: Redraw): Promise<readonly RedrawnFigure[]> =>
-    redrawFigures(outdated, runner, backups).catch((error: unknown) => noteFailure(context, error));
+    redrawFigures(context, outdated, runner, backups).catch((error: unknown) =>
+      noteFailure(context, error),
+    );
   const replayed = await replayForUpdate(plan, options, {
     runner,
     redraw,
@@ -56,6 +59,7 @@ export function saveScenario(io: Io, manifest: string, scenario: Scenario): Prom
  * @throws CommandError if a figure or its copy cannot be written
  */
 async function redrawFigures(
+  context: Context,
   redraw: Redraw,
   runner: PipelineRunner,
   backups: Backups,
@@ -65,8 +69,12 @@ async function redrawFigures(
   const redrawn: RedrawnFigure[] = [];
   for (const file of [...redraw.files, ...redraw.otherFiles]) {
     await files.makeFolder(dirname(file));
-    const previous = mayBeEditedByHand(redraw, file) && (await bytesToReplace(files, file));
-    redrawn.push({ file, copy: previous ? await backups.keep(file, previous) : undefined });
+    const previous = mayBeEditedByHand(redraw, file) && (await bytesToKeep(files, file));
+    const copy = previous ? await backups.keep(file, previous) : undefined;
+    if (copy !== undefined && isTexFile(file)) {
+      await context.note(keyNote(copy));
+    }
+    redrawn.push({ file, copy });
   }
 
   const file = redrawnFiles(redraw);

@@ -40,7 +40,7 @@ export interface Files {
   freeSpace?(path: string): Promise<bigint | undefined>;
   /** Rejects user code that may not run. `source` is the file or package in `reference`. */
   assertRunnable(reference: string, source: string): Promise<void>;
-  makeFolder(path: string, access?: Access): Promise<void>;
+  makeFolder(path: string, access?: FolderAccess): Promise<void>;
   /** Opens a result file. What other commands write to it after the first call is protected. */
   resultFile(path: string): Promise<ResultFile>;
 }
@@ -49,6 +49,11 @@ export interface Files {
 export interface Access {
   /** The existing file or folder whose permissions, group and owner it gets. */
   readonly like?: string | undefined;
+}
+
+export interface FolderAccess extends Access {
+  /** Whether only its owner may use the folder, even if it exists already. */
+  readonly isPrivate?: boolean;
 }
 
 export interface FolderEntry {

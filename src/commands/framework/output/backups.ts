@@ -1,6 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { exists, type Files, realPathIn, reasonOf, unwritable } from '../host/files.js';
 import { BACKUP_FOLDER } from '../input/walk.js';
+import { isTexFile } from './regular-files.js';
 
 /** Where a copy goes, and who may read it. */
 interface CopyOptions {
@@ -27,11 +28,17 @@ export class Backups {
     previous: Uint8Array,
     { like, home }: CopyOptions = {},
   ): Promise<string> {
-    let copy = await this.#placeFor(path, home);
+    const file = await followLink(this.files, path);
+    let copy = await this.#placeFor(file, home);
     // One run may write a file twice, as when two options name it.
     if (await exists(this.files, copy)) {
-      this.#runFolders.delete(home ?? dirname(path));
-      copy = await this.#placeFor(path, home);
+      this.#runFolders.delete(home ?? dirname(file));
+      copy = await this.#placeFor(file, home);
+    }
+
+    // A `.tex` file may be a key, in a folder that is published.
+    if (isTexFile(path)) {
+      await this.files.makeFolder(dirname(copy), { isPrivate: true });
     }
     await this.files.write(copy, (sink) => sink.write(previous), { like: like ?? path });
     return copy;
@@ -53,6 +60,12 @@ export class Backups {
     );
     return join(folder, basename(path));
   }
+}
+
+/** Returns the real file if `path` is a symbolic link, and otherwise `path` as it was typed. */
+export async function followLink(files: Files, path: string): Promise<string> {
+  const real = await realPathIn(files, path);
+  return real === join(await realPathIn(files, dirname(path)), basename(path)) ? path : real;
 }
 
 /** Makes the value for a key only once, so that concurrent writes share their folders. */

@@ -1,8 +1,9 @@
 import { bytesOf, isSameBytes } from '../../../support/input/bytes.js';
+import { visible } from '../../../support/text/escape.js';
 import { type Files, ignoreSystemError, type Sink } from '../host/files.js';
 import type { CommandHost } from '../host/host.js';
 import type { Backups } from './backups.js';
-import { bytesToReplace } from './regular-files.js';
+import { bytesToReplace, isTexFile } from './regular-files.js';
 
 /* An output may have the name of a file that the user wrote, so that file is copied first. */
 
@@ -20,7 +21,7 @@ export async function mayReplaceUsersWork(
   command: string,
   path: string,
 ): Promise<boolean> {
-  const isSource = SOURCE_WRITERS.includes(command) || /\.tex$/i.test(path);
+  const isSource = SOURCE_WRITERS.includes(command) || isTexFile(path);
   // A scenario discards its output, and `scenarios --update` makes its own copies.
   if (!isSource || path === '-' || host.isScenario || host.files.isInMemory) {
     return false;
@@ -28,6 +29,22 @@ export async function mayReplaceUsersWork(
 
   const status = await filesForCopies(host).status(path).catch(ignoreSystemError);
   return status !== undefined && status.size > 0 && status.size <= MAX_COPIED_SIZE;
+}
+
+/**
+ * Reads a file that is about to be replaced. Returns undefined if there is none, or if it still
+ * matches its checksum and so has no work of the user's in it.
+ * @throws CommandError if it cannot be read
+ */
+export async function bytesToKeep(files: Files, path: string): Promise<Uint8Array | undefined> {
+  const { matchesChecksum } = await import('./tex-checksum.js');
+  const bytes = await bytesToReplace(files, path);
+  return bytes && matchesChecksum(bytes) ? undefined : bytes;
+}
+
+/** The note on a copied `.tex` file. Any of them may be a key, even a figure without a title. */
+export function keyNote(copy: string): string {
+  return `note: if ${visible(copy)} is a key, delete it before you publish the folder\n`;
 }
 
 /** Under `--watch`, a look at the output must not make the run depend on it. */
@@ -49,7 +66,7 @@ export async function writeKeepingCopy(
 ): Promise<string | undefined> {
   let copy: string | undefined;
   await files.write(path, async (sink) => {
-    const previous = await bytesToReplace(backups.files, path);
+    const previous = await bytesToKeep(backups.files, path);
     if (previous === undefined) {
       return produce(sink);
     }

@@ -43,6 +43,10 @@ function isStream({ directory }: Files, path: string): boolean {
   );
 }
 
+export function isTexFile(path: string): boolean {
+  return /\.tex$/i.test(path);
+}
+
 export function hasTooLongName(files: Files, path: string): Promise<boolean> {
   return files.status(path).then(
     () => false,
