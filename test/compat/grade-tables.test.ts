@@ -52,7 +52,7 @@ test('its parts are matched by name after the assignment has been rearranged', a
 test('in an earlier plain table, a score that may be an edit is kept and named', async () => {
   const first = await graded({ ...NOW, 'g.csv': edited('plain.csv') }, IN_PLACE);
   expect(first.points).toEqual({ Ada: [4, 6], Bob: [0, 6], Cem: [3, 6] });
-  expect(first.text('g.csv.bak')).toBe(edited('plain.csv'));
+  expect(first.text('.sameview-backups/1/g.csv')).toBe(edited('plain.csv'));
   expect(first.stdout).toMatch(/out of date: Bob: one 0 \(computed: 4 .*\n.*: Cem: one 3 /);
 
   // Only Bob's score hides a computed one, so only he is named again.

@@ -31,8 +31,3 @@ export async function graded(files: FileTree, line = `grade 7 in ${SHEET}`) {
     text: (path: string) => Buffer.from(written[path] ?? []).toString(),
   };
 }
-
-/** The names of the written files, without the copies in the hidden folder. */
-export function withoutCopies(written: FileTree): string[] {
-  return Object.keys(written).filter((path) => !path.startsWith('.sameview-backups/'));
-}

@@ -52,7 +52,7 @@ posixTest('every copy and record of a private table is private', async () => {
   });
 
   const tables = filesBelow('.').filter((path) => basename(path).includes('g.csv'));
-  expect(tables.map(modeOf)).toEqual(Array(6).fill(0o600));
+  expect(tables.map(modeOf)).toEqual(Array(4).fill(0o600));
   expect(modeOf('.sameview-backups/1/out')).toBe(0o700);
 });
 
@@ -89,18 +89,25 @@ test('the hidden folder is neither a submission nor a change for git', async () 
   expect(stdout).not.toContain('backups');
 });
 
-test('without the hidden folder, a table gets a .bak and feedback gets a warning', async () => {
+test.each([
+  ['-o g.csv', 'g.csv'],
+  ['--feedback out', 'out/Ada.md'],
+])('with %s, %s stays as it is if its copy cannot be made', async (options, file) => {
   write('.sameview-backups', 'a file is in the way');
-  const options = '--overrides g.csv -o g.csv --feedback out';
-  await grade(options);
-  const edited = read('g.csv').replace(',,,4', ',,Good,4');
-  write('g.csv', edited.replaceAll('\r', ''));
+  let before = '';
+  const { exit, stderr } = await gradeTwice(options, () => {
+    before = read(file);
+  });
 
-  const { exit, stdout } = await grade(options);
+  expect([exit, read(file)]).toEqual([2, before]);
+  expect(stderr).toContain('cannot write .sameview-backups');
+  expect(filesBelow('.').filter((path) => path.endsWith('.bak'))).toEqual([]);
+});
 
-  expect(exit).toBe(0);
-  expect(read('g.csv.bak')).toBe(edited.replaceAll('\r', ''));
-  expect(stdout).toContain(`could not be copied to .sameview-backups: ${join('out', 'Ada.md')}.`);
+posixTest('the copies of a linked table and of feedback go next to the real table', async () => {
+  symlinkSync(write('private/g.csv', ''), 'g.csv');
+  await gradeTwice('-o g.csv --feedback out');
+  expect(filesBelow('private/.sameview-backups/1')).toEqual(['g.csv', 'out/Ada.md']);
 });
 
 posixTest('no copy goes through a link that has the name of the hidden folder', async () => {
@@ -115,7 +122,7 @@ posixTest('a name that is too long for a record only loses the record', async ()
   const { exit, stdout } = await gradeTwice(`-o ${name}`);
   expect(exit).toBe(1);
   expect(filesBelow('.sameview-backups')).toEqual(['.gitignore', `1/${name}`]);
-  expect(stdout).toMatch(/backed up to g+\.bak/);
+  expect(stdout).toContain(`backed up to .sameview-backups/1/${name}`);
 });
 
 test.runIf(process.platform === 'linux')(
