@@ -70,8 +70,28 @@ test.each([
 });
 
 test.each([
+  ['name,login\n"Jane Doe" ,jane\n"Bob" Reed,bob\n', 3, 1],
+  ['login;name\nzoë;Zoë Éloïse Müller\n\n\nbob;"Bob"Reed\n', 5, 2],
+  ['remark,name\n"late,\nill","Bob" Reed\n', 3, 2],
+  ['name,"ID" number\nBob,1\n', 1, 2],
+])(
+  'text after a closing quotation mark in %j is an error on line %i',
+  async (text, line, column) => {
+    expect(await readTable(Buffer.from(text))).toMatchObject({
+      diagnostic: {
+        code: 'format.syntax',
+        at: { line },
+        message: `the quotation mark in column ${column} does not enclose the whole cell`,
+        hint: expect.stringContaining('"""Bob"" Reed"'),
+      },
+    });
+  },
+);
+
+test.each([
   ['name,login\nRobert "Bob" Reed,bob\n', 'Robert "Bob" Reed'],
-  ['name,login\n"Bob" Reed,bob\n', '"Bob" Reed'],
+  ['name,login\n"""Bob"" Reed",bob\n', '"Bob" Reed'],
+  ['name,login\n"Jane Doe" ,jane\n', 'Jane Doe'],
   ['number, name, login\n1, "Quill, Ann", ann\n', 'Quill, Ann'],
   ['number\tlogin\tname\n1\t\t "Quill, Ann"\n', 'Quill, Ann'],
   ['name,remark\nAnn,"""Late"",\nshe says"\n', 'Ann'],

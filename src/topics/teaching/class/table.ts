@@ -76,7 +76,7 @@ export function tableFile(rows: readonly (readonly string[])[], separator: strin
   return `\ufeff${rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('')}`;
 }
 
-export function quotedCell(cell: string): string {
+function quotedCell(cell: string): string {
   return `"${cell.replaceAll('"', '""')}"`;
 }
 
