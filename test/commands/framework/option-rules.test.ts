@@ -20,7 +20,7 @@ const folder = sharedFolder();
 test.each([
   'solve -n 3 -f 1 --chain @/a.txt --algorithm @/./a.txt',
   'refute floodset -n 3 -f 1 -r 1 --trials 2 --plot @/a.svg -o @/b/../a.svg',
-  'grade 7 @ --feedback @/a -o @/a',
+  'grade 7 @ --edition 2 --feedback @/a -o @/a',
   'worksheet --split @/a -o @/a',
 ])('%s is rejected before anything is written', async (line) => {
   const { exit, stderr } = await sameview(line.split(' ').map((it) => it.replace('@', folder)));

@@ -64,7 +64,8 @@ test.each(['human', 'github'])(
   'the %s report has one line per absent student',
   async (reporter) => {
     const files = { 'r.csv': COURSE['r.csv'], 'in/Ada/answer2.chain': TWO };
-    const line = `grade 7 in ${SHEET} --roster r.csv --variants 1 --reporter ${reporter}`;
+    const options = `--roster r.csv --variants 1 --reporter ${reporter}`;
+    const line = `grade 7 in --edition 2 ${SHEET} ${options}`;
     expect((await graded(files, line)).stdout.match(/Bob/g)).toHaveLength(1);
   },
 );

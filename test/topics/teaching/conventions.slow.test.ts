@@ -82,7 +82,7 @@ law([fc.nat(), fc.boolean(), fc.nat(3)], { numRuns: draws(16) })(
         .replace(/(?<=^\d+b: ).*/gm, '?');
     }
     const grade = async (options: string) =>
-      (await graded(files, `grade ${seed} in ${sheet} ${options}`)).points;
+      (await graded(files, `grade ${seed} in --edition 2 ${sheet} ${options}`)).points;
     const original = await grade('--first-process 0');
     expect(original['right0']).toEqual(EXERCISE_NAMES.map(() => 1));
     for (const points of [await grade(''), await grade('--first 1')])

@@ -1,7 +1,13 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { slowTest } from '../../law.js';
-import { graded } from './graded.js';
+import { graded, ONE, SHEET } from './graded.js';
+
+test('a seed requires --edition, and the hint says where to find it', async () => {
+  const { exit, stderr } = await graded({ 'in/ada/answer1.chain': ONE }, `grade 7 in ${SHEET}`);
+  expect(exit).toBe(2);
+  expect(stderr).toMatch(/a seed requires --edition.*footer/s);
+});
 
 describe.each([
   ['continue', 7, 'using at least 3 links', '1000 p0@1\n~p1 1000 p0@1:p2\n~p2 1000\n'],
@@ -10,18 +16,14 @@ describe.each([
   const sheet = `-n 4 -f 1 --exercises ${name}`;
 
   test.each([
-    ['', null],
     ['--edition 1', 1],
     ['--edition 2', 0],
-  ])(
-    'with the option %j, a valid but too short chain earns %s points (null: manual review)',
-    async (option, earned) => {
-      const wrong = chain.replace(/~p\d/, '~');
-      const files = { 'in/ada/answer1.chain': chain, 'in/bob/answer1.chain': wrong };
-      const { points } = await graded(files, `grade ${seed} in ${sheet} ${option}`.trim());
-      expect(points).toEqual({ ada: [earned], bob: [0] });
-    },
-  );
+  ])('with the option %j, a valid but too short chain earns %s points', async (option, earned) => {
+    const wrong = chain.replace(/~p\d/, '~');
+    const files = { 'in/ada/answer1.chain': chain, 'in/bob/answer1.chain': wrong };
+    const { points } = await graded(files, `grade ${seed} in ${sheet} ${option}`);
+    expect(points).toEqual({ ada: [earned], bob: [0] });
+  });
 
   test('is printed on the worksheet with --edition 2, but not with --edition 1', async () => {
     const printed = async (edition: number): Promise<string> => {
@@ -44,14 +46,14 @@ test.each([
   );
   expect(form).toMatch(current);
   const files = { 'in/ada/answer1.txt': form.replace(current, earlier) };
-  expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [0] });
+  expect((await graded(files, `grade 7 in --edition 2 ${sheet}`)).points).toEqual({ ada: [0] });
 });
 
 slowTest.each([
-  [3, ''],
-  [3, ' --partial'],
+  [3, ' --edition 2'],
+  [3, ' --edition 2 --partial'],
   [2, ' --edition 3'],
-  [4, ''],
+  [4, ' --edition 2'],
   [4, ' --edition 3'],
   [2, ' --edition 4'],
 ])(

@@ -22,7 +22,7 @@ test('the summary counts submissions and students in separate sentences', async 
     'class.csv': 'name\nAda Lovelace\nAlan Turing\nGrace Hopper\n',
     'in/nobody/answer1.chain': ONE,
   };
-  const line = 'grade 7 in -n 3 -f 1 --exercises witness --roster class.csv';
+  const line = 'grade 7 in --edition 2 -n 3 -f 1 --exercises witness --roster class.csv';
   expect((await graded(files, line)).stdout).toContain(
     'Graded 1 submission from 1 student: 0 correct. 1 needs review. ' +
       'The grade is open for 3 students without a submission.\n',
@@ -53,6 +53,6 @@ test.each([
     'in/bob/answer1.chain': ONE,
     'g.csv': `${header}\nbob,,"one\ntwo",,\n${row}\n`,
   };
-  const { stderr } = await graded(files, `grade 7 in ${SHEET} --overrides g.csv`);
+  const { stderr } = await graded(files, `grade 7 in --edition 2 ${SHEET} --overrides g.csv`);
   expect(stderr).toContain(`g.csv:${line}:1: format.schema`);
 });

@@ -19,7 +19,7 @@ interface StudentData {
 }
 
 /** Runs a command on files in memory. `points` has those of each student's answers. */
-export async function graded(files: FileTree, line = `grade 7 in ${SHEET}`) {
+export async function graded(files: FileTree, line = `grade 7 in --edition 2 ${SHEET}`) {
   const { data, stdout, stderr, exit, written } = await sameview(line, { files });
   const students = (data?.['students'] ?? []) as readonly StudentData[];
   return {

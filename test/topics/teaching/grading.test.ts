@@ -28,7 +28,7 @@ slowLaw([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 
       const { written } = await graded(CLASS, write);
       const { totals, stdout } = await graded(
         { ...CLASS, ...written },
-        `grade ${seed} in ${shared}`,
+        `grade ${seed} in --edition 2 ${shared}`,
       );
       expect(totals, stdout).toEqual([total, total]);
     }
@@ -41,7 +41,10 @@ test('a blank form earns 0 without a review, also if processes are numbered from
     {},
     `worksheet --seed 7 --edition 2 ${sheet} --format form`,
   );
-  const { points } = await graded({ 'in/ada/answer1.txt': form }, `grade 7 in ${sheet}`);
+  const { points } = await graded(
+    { 'in/ada/answer1.txt': form },
+    `grade 7 in --edition 2 ${sheet}`,
+  );
   expect(points).toEqual({ ada: [0] });
 });
 
@@ -78,14 +81,14 @@ test.each([
   ['a line twice', `${FORM}1a: yes\n1b: yes\n`, null],
   ['the code of another sheet', FORM.replace('code: ', 'code: 1'), null],
 ])('a form with %s is scored, or left for review if it is ambiguous', async (_, text, total) => {
-  const line = `grade 7 in ${CHOSEN} --points 2 --partial`;
+  const line = `grade 7 in --edition 2 ${CHOSEN} --points 2 --partial`;
   expect((await graded({ 'in/ada/answers.txt': text }, line)).totals).toEqual([total]);
 });
 
 test('only --hints all reveals the answer, and --hints none hides the wrong line', async () => {
   const files = { 'in/ada/answer1.txt': FORM.replace(': no', ': yes') };
   const told = async (hints: string) =>
-    (await graded(files, `grade 7 in ${CHOSEN} --feedback out --hints ${hints}`)).text(
+    (await graded(files, `grade 7 in --edition 2 ${CHOSEN} --feedback out --hints ${hints}`)).text(
       'out/ada.md',
     );
   expect(await told('all')).toContain('the answer is no');
@@ -101,13 +104,18 @@ test('short answers are graded with the worksheet’s process numbering', async 
   );
   expect(stdout).toContain('p3');
   const files = { 'in/ada/answer1.txt': stdout };
-  expect((await graded(files, `grade 7 in ${options} --first-process 1`)).totals).toEqual([1]);
-  expect((await graded(files, `grade 7 in ${options}`)).totals).toEqual([null]);
+  expect(
+    (await graded(files, `grade 7 in --edition 2 ${options} --first-process 1`)).totals,
+  ).toEqual([1]);
+  expect((await graded(files, `grade 7 in --edition 2 ${options}`)).totals).toEqual([null]);
 });
 
 test('the summary of frequent mistakes names the answer that students missed', async () => {
   const text = FORM.replace(': no', ': yes');
-  const { stdout } = await graded({ 'in/a.txt': text, 'in/b.txt': text }, `grade 7 in ${CHOSEN}`);
+  const { stdout } = await graded(
+    { 'in/a.txt': text, 'in/b.txt': text },
+    `grade 7 in --edition 2 ${CHOSEN}`,
+  );
   expect(stdout).toContain('2×  answer1  missed the answer "no"');
 });
 
@@ -125,7 +133,7 @@ test.each([
 ])('a chain with %s earns partial credit only with --partial', async (_, part, text, total) => {
   const [files, line] = [
     { [`in/ada/answer${part}.chain`]: text },
-    `grade 7 in ${SHEET} --points 3`,
+    `grade 7 in --edition 2 ${SHEET} --points 3`,
   ];
   expect((await graded(files, `${line} --partial`)).totals).toEqual([total]);
   expect((await graded(files, line)).totals).toEqual([0]);
@@ -191,7 +199,10 @@ test('the report ends with points per exercise, frequent mistakes and equal answ
 });
 
 test('with a wrong --salt, nobody gets a zero and the instructor is warned', async () => {
-  const { totals, stderr } = await graded(THREE, `grade 7 in ${SHEET} --salt milk --format csv`);
+  const { totals, stderr } = await graded(
+    THREE,
+    `grade 7 in --edition 2 ${SHEET} --salt milk --format csv`,
+  );
   expect(totals).toEqual([null, null, null]);
   expect(stderr).toContain('are for a different worksheet');
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { sampled, shuffled } from '../../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
-const LINE = `grade 7 in ${SHEET}`;
+const LINE = `grade 7 in --edition 2 ${SHEET}`;
 const WITH_ROSTER = `${LINE} --roster r --variants 1`;
 const ROSTER = 'name,number,login\nAl Ng,1001,dev\nJo Wu,1224,jw\nMo Li,1003,mo-l';
 

@@ -138,7 +138,7 @@ law([fc.constantFrom('moodle', 'canvas', 'canvas quiz', 'gradescope', 'blackboar
   },
 );
 
-const LINE = `grade 7 in ${SHEET}`;
+const LINE = `grade 7 in --edition 2 ${SHEET}`;
 const WITH_ROSTER = `${LINE} --roster r --variants 1`;
 
 test.each([

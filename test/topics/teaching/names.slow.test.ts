@@ -40,7 +40,10 @@ describe.each(Object.keys(LANGUAGES))('every exercise in the language %s', (lang
     };
     // With custom names, --first-process does not affect the forms.
     const inForms = names ? numbering.replace(/--first-process ./, '') : numbering;
-    const { totals, stdout, stderr } = await graded(files, `grade 7 in ${sheet} ${inForms}`);
+    const { totals, stdout, stderr } = await graded(
+      files,
+      `grade 7 in --edition 2 ${sheet} ${inForms}`,
+    );
     expect(totals, stdout).toEqual([EXERCISE_NAMES.length, 0]);
     expect(stderr).not.toContain('no effect');
   });
@@ -71,7 +74,7 @@ describe.each(Object.keys(LANGUAGES))('every exercise in the language %s', (lang
       const files = { 'in/ada/all.txt': solution, 'in/bob/all.txt': wrong };
       const { written, text } = await graded(
         files,
-        `grade 7 in ${options} --hints all --feedback out`,
+        `grade 7 in --edition 2 ${options} --hints all --feedback out`,
       );
       return Object.keys(written)
         .map(text)
@@ -92,7 +95,7 @@ test.each([0, 1])(
       'in/ada/answer1.txt': form,
       'in/bob/answer1.txt': form.replace(/1 code.*/, ''),
     };
-    const line = `grade 7 in ${sheet} --first 1`;
+    const line = `grade 7 in --edition 2 ${sheet} --first 1`;
     expect((await graded(files, line)).totals).toEqual([1, first === 0 ? 1 : null]);
     expect((await graded(files, `${line} --first-process ${first}`)).totals).toEqual([1, 1]);
   },

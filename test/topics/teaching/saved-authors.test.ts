@@ -137,7 +137,7 @@ test('--authors may name the saved file', async () => {
 });
 
 test('with a seed, the decisions are next to the table, and follow it to a new one', async () => {
-  const line = `grade 7 in ${SHEET} --roster r.csv --variants 1`;
+  const line = `grade 7 in --edition 2 ${SHEET} --roster r.csv --variants 1`;
   const files = { 'r.csv': CLASS['r.csv'], 'in/owl/all.txt': ONE + TWO, a: authors('owl,2') };
   const first = await graded(files, `${line} -o g.csv --authors a`);
   const moved = await graded({ ...files, ...first.written }, `${line} --overrides g.csv -o h.csv`);

@@ -98,7 +98,10 @@ law([anySlips, fc.nat(99), anyExercise, anyLanguage], { numRuns: draws(200) })(
     const answer = [...lines.slice(0, start), ...withSlips(lines.slice(start), slips)];
 
     const files = { 'in/ada/answers.txt': answer.join('\n') };
-    const { totals, text } = await graded(files, `grade ${seed} in ${sheet} --feedback out`);
+    const { totals, text } = await graded(
+      files,
+      `grade ${seed} in --edition 2 ${sheet} --feedback out`,
+    );
     expect(totals).toHaveLength(1);
     expectCountToGiveScore(text('out/ada.md'), totals[0]);
   },
@@ -145,6 +148,6 @@ test('a form without witnesses keeps its 0, because naming them is the exercise'
     `worksheet --seed 7 --edition 2 ${SHEET} --format form`,
   );
   const files = { 'in/ada/answers.txt': form.replaceAll('~p?', '~') };
-  const { points } = await graded(files, `grade 7 in ${SHEET} --partial`);
+  const { points } = await graded(files, `grade 7 in --edition 2 ${SHEET} --partial`);
   expect(points['ada']?.[0]).toBe(0);
 });

@@ -21,7 +21,7 @@ test.each([
   'Aufgabe_01.txt',
 ])('a file named %s is graded as answer1, and the feedback says so', async (name) => {
   const files = { [`in/ada/${name}`]: ONE.replace('-p', '–p'), [`in/bob-${name}`]: WRONG };
-  const { points, text } = await graded(files, `grade 7 in ${SHEET} --feedback out`);
+  const { points, text } = await graded(files, `grade 7 in --edition 2 ${SHEET} --feedback out`);
   expect(points).toEqual({ ada: [1, 0], bob: [0, 0] });
   expect(text('out/ada.md')).toMatch(/Note: answer1 was read from .*; read – as -/);
   expect(text('out/ada.md')).toContain('Correct: a valid chain of 3 links from 100 p0@1 to ');
@@ -109,7 +109,7 @@ slowLaw([anyText, fc.constantFrom('answer1.chain', 'answer2.txt', 'onlinetext.ht
     const files = { [`in/ada/${name}`]: fragments.join(''), 'in/bob/answer1.chain': ONE };
     const { points } = await graded(
       files,
-      'grade 7 in -n 3 -f 1 --exercises witness,view --partial --feedback out',
+      'grade 7 in --edition 2 -n 3 -f 1 --exercises witness,view --partial --feedback out',
     );
     expect(points['ada']![0]).not.toBe(1);
     expect(points['bob']![0]).toBe(1);

@@ -99,7 +99,10 @@ test('a short answer that wraps onto the next line needs manual review', async (
   );
   const form = stdout.replace(/ *#.*/g, '');
   const files = { 'in/ada/answer1.txt': form.replace(', ', ',\n'), 'in/bob/answer1.txt': form };
-  expect((await graded(files, `grade 7 in ${sheet}`)).points).toEqual({ ada: [null], bob: [1] });
+  expect((await graded(files, `grade 7 in --edition 2 ${sheet}`)).points).toEqual({
+    ada: [null],
+    bob: [1],
+  });
 });
 
 test.each([

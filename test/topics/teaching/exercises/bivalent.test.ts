@@ -136,7 +136,10 @@ test('each correct line earns credit, and only --hints all reveals the right ans
   );
   const files = { 'in/ada/answer1.txt': stdout.replace(': bivalent', ': 1') };
   const feedback = async (hints: string) => {
-    const result = await graded(files, `grade 7 in ${SHEET} --hints ${hints} --feedback out`);
+    const result = await graded(
+      files,
+      `grade 7 in --edition 2 ${SHEET} --hints ${hints} --feedback out`,
+    );
     expect(result.totals).toEqual([0.75]);
     return Object.keys(result.written).map(result.text).join('');
   };
@@ -146,6 +149,9 @@ test('each correct line earns credit, and only --hints all reveals the right ans
 });
 
 test('grading rejects a number of processes that is too large for a worksheet', async () => {
-  const { stderr } = await graded({ 'in/a.txt': '' }, 'grade 7 in -n 60 -f 1 --exercises valence');
+  const { stderr } = await graded(
+    { 'in/a.txt': '' },
+    'grade 7 in --edition 2 -n 60 -f 1 --exercises valence',
+  );
   expect(stderr).toContain('limited to 8 processes');
 });
