@@ -26,6 +26,7 @@ export const RECOVERY_CODES = {
   'log.execution': 'the log has several executions, or does not contain the selected one',
   'log.expression': CODES['log.expression'],
   'log.layout': "the log's layout is ambiguous",
+  'log.checkpoint': 'an event mentions a checkpoint, but may not have saved one',
   'log.no-event': 'the log has no event with a host and a vector clock',
   'log.clock': 'a vector clock is malformed, names a host twice, or has no entry for its own host',
   'log.clock-gap': "a host's clock skips a value or goes backwards",

@@ -24,7 +24,7 @@ export {
 } from './cut.js';
 export type { LogOptions } from './format/log/read-log.js';
 export { readRun } from './format/read.js';
-export type { ParserSuggestion, ReadRun, RunResult } from './format/result.js';
+export type { ParserAdvice, ParserSuggestion, ReadRun, RunResult } from './format/result.js';
 export { runSchema } from './format/schema.js';
 export { formatRun } from './format/write.js';
 export { type Garbage, garbage, uselessCheckpoints } from './garbage.js';

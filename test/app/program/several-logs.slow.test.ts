@@ -241,6 +241,7 @@ test('zeros after a host’s first event are text, and a host’s name may end i
     'n-1 receives at [{n-0,1},{n-1,1}] now',
     'n-1 takes a checkpoint at [{n-0,1},{n-1,2}] now',
   ].join('\n');
-  const { stdout, stderr } = await sameview('recover cut - --log n-0.1 n-1.1', { stdin });
+  const command = 'recover cut - --log --checkpoint-event checkpoint n-0.1 n-1.1';
+  const { stdout, stderr } = await sameview(command, { stdin });
   expect(stdout, stderr).toMatch(/^inconsistent/);
 });

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { readRun } from '../../../src/topics/rollback-recovery/index.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { told } from './format/run-in.js';
 
 const logEndingWith = (text: string) =>
   [
@@ -13,32 +15,49 @@ const logEndingWith = (text: string) =>
 
 test.each([
   'checkpoint 3 failed',
-  'starting checkpoint',
-  'checkpoint aborted',
-  'Skipped checkpoint',
-  'checkpoint error: disk full',
-  'checkpoint timed out',
-  'checkpoint could not be saved',
-  'checkpoint started, not completed',
-])('"%s" is no checkpoint, unless the user says so', async (text) => {
+  'could not write checkpoint',
+  'restored from checkpoint 1',
+  'checkpoint saved, failed=0',
+  'checkpoint saved=0',
+  'ERROR checkpoint 2',
+  'checkpointer=on',
+])('"%s" is asked about, unless the user gives a pattern', async (text) => {
   const stdin = logEndingWith(text);
-  const { stdout, stderr } = await sameview('recover - --log --crash shop', { stdin });
-  expect(stdout).toMatch(/bank +its initial state/);
-  expect(stdout).not.toMatch(/discarded:.*shop/);
-  expect(stderr).toContain(`"${text}"; to choose the checkpoints yourself, use --checkpoint-event`);
+  const { exit, stderr } = await sameview('recover - --log --crash shop', { stdin });
+  expect(exit).toBe(2);
+  expect(stderr).toContain(`"${text}" (1 time), "checkpoint 1 saved" (1 time)`);
+  expect(stderr).toContain('use --checkpoint-event with a pattern');
+  expect(await readRun(stdin, {})).toMatchObject({ diagnostic: { code: 'log.checkpoint' } });
 
-  const told = await sameview('recover - --log --crash shop --checkpoint-event checkpoint', {
-    stdin,
-  });
-  expect(told.stdout).toMatch(/bank +its current state.*discarded:.*shop\.1/s);
+  const command = 'recover - --log --crash shop --checkpoint-event checkpoint';
+  const { stdout } = await sameview(command, { stdin });
+  expect(stdout).toMatch(/bank +its current state.*discarded:.*shop\.1/s);
 });
 
-const SAVED = ['checkpoint started at 9:00, completed', 'checkpoint saved without error'];
+test.each(['Checkpointed', '[INFO] took a checkpoint #3', 'checkpoint_written to disk.'])(
+  '"%s" is a checkpoint',
+  async (text) => {
+    const stdin = logEndingWith(text);
+    const { stdout } = await sameview('recover - --log --crash shop', { stdin });
+    expect(stdout).toMatch(/bank +its current state/);
+  },
+);
 
-test.each(SAVED)('"%s" is a checkpoint', async (text) => {
-  const stdin = logEndingWith(text);
-  const { stdout } = await sameview('recover - --log --crash shop', { stdin });
-  expect(stdout).toMatch(/bank +its current state/);
+const withBanner = (text: string) => `Demo\na {"a":1}\n${text}\na {"a":2}\nidle\n`;
+
+test('two readings are shown if they move a checkpoint or a crash', async () => {
+  const stdin = withBanner('checkpoint');
+  const { exit, stderr } = await sameview('recover - --log', { stdin });
+  expect(exit).toBe(2);
+  expect(stderr).toContain('"Demo" above it, or to "checkpoint" below it');
+  expect(stderr.match(/use --parser/g)).toHaveLength(2);
+
+  const result = await readRun(stdin, {});
+  const { above = '', below = '' } = (result.kind === 'invalid' && result.parsers) || {};
+  expect(await told(stdin, { parser: new RegExp(above) })).toContain('p0 a: . []\n');
+  expect(await told(stdin, { parser: new RegExp(below) })).toContain('p0 a: [] .\n');
+  expect(await told(withBanner('work'), { crash: /idle/ })).toContain('two readings');
+  expect(await told(withBanner('work'), {})).toContain('p0 a: . .\n');
 });
 
 function spansEndingWith(last: object): string {
@@ -57,17 +76,55 @@ function spansEndingWith(last: object): string {
   ]);
 }
 
+const FAILED = { tags: { error: 'disk full' } };
+const annotated = (value: string) => ({ annotations: [{ timestamp: 30, value }] });
+
 test.each([
   [{ name: 'checkpoint' }, 'current'],
   [{ name: 'checkpoint', tags: { error: 'disk full' } }, 'initial'],
   [{ name: 'checkpoint', tags: { error: '', 'http.status_code': '507' } }, 'initial'],
   [{ name: 'work', annotations: [{ timestamp: 30, value: 'checkpoint' }] }, 'current'],
-  [{ name: 'work', annotations: [{ timestamp: 30, value: 'checkpoint failed' }] }, 'initial'],
+  [{ name: 'work', ...annotated('"checkpoint":{"pages":3}') }, 'current'],
+  [{ name: 'checkpoint', ...FAILED, ...annotated('"exception":{"at":"checkpoint()"}') }, 'initial'],
 ])('after the span %j, the bank keeps its %s state', async (last, state) => {
   const stdin = spansEndingWith(last);
   const { stdout, stderr } = await sameview('recover - --crash shop', { stdin });
   expect(stdout).toMatch(new RegExp(`bank +its ${state} state`));
   expect(stderr.includes('skipped 1 checkpoint')).toBe(state === 'initial');
+});
+
+test.each([
+  { name: 'checkpoint failed' },
+  { name: 'work', ...annotated('checkpoint failed') },
+  { name: 'work', ...FAILED, ...annotated('checkpoint') },
+])('the span %j is asked about, and counts if the pattern matches', async (last) => {
+  const stdin = spansEndingWith(last);
+  const { exit, stderr } = await sameview('recover - --crash shop', { stdin });
+  expect(exit).toBe(2);
+  expect(stderr).toContain('use --checkpoint-event');
+
+  const { stdout } = await sameview('recover - --crash shop --checkpoint-event check', { stdin });
+  expect(stdout).toMatch(/bank +its current state/);
+});
+
+test.each([
+  ['a send in its millisecond', 'PRODUCER', 10_000, 2000, '[] m1!', true],
+  ['a send in the millisecond before', 'PRODUCER', 9000, 2000, 'm1! []', false],
+  ['a send with a precise time', 'PRODUCER', 10_001, 2000, 'm1! []', false],
+  ['a send at the same precise time', 'PRODUCER', 10_400, 2000, '[] m1!', true],
+  ['a reply less than a millisecond later', 'CLIENT', 8000, 2900, 'm1! m2? []', true],
+  ['a call and its reply', 'CLIENT', 10_000, 900, 'm1! m2?', true],
+])('a checkpoint is safely placed next to %s', async (_, kind, timestamp, duration, run, says) => {
+  const at = (serviceName: string) => ({ traceId: 'a', localEndpoint: { serviceName } });
+  const answer = await told(
+    JSON.stringify([
+      { ...at('shop'), id: '1', name: 'checkpoint', timestamp: 10_000, duration: 400 },
+      { ...at('shop'), id: '2', kind, timestamp, duration },
+      { ...at('bank'), id: '3', parentId: '2', kind: 'SERVER', timestamp: 1, duration: 1 },
+    ]),
+  );
+  expect(answer).toContain(`p0 shop: ${run}\n`);
+  expect(answer.includes('the order that rolls back further')).toBe(says);
 });
 
 const OVERTAKEN = [

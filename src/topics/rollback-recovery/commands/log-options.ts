@@ -66,7 +66,7 @@ export const LOG_OPTIONS = {
   },
   checkpointEvent: {
     flags: '--checkpoint-event <regex>',
-    description: 'pattern for checkpoint events in a log (default: the word "checkpoint")',
+    description: 'pattern for checkpoint events (default: plain texts like "checkpoint saved")',
     group: 'log',
     ...ONLY_FOR_FILES,
     parse: regularExpression,

@@ -13,7 +13,7 @@ import { shellWord } from '../../../support/text/shell.js';
 import type { RecoveryCode } from '../codes.js';
 import { DECREASE_HINT } from '../format/log/entries.js';
 import { readRun } from '../format/read.js';
-import type { ParserSuggestion, ReadRun } from '../format/result.js';
+import type { ParserAdvice, ReadRun } from '../format/result.js';
 import { LOG_OPTIONS, type LogFileOptions, logOptions } from './log-options.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */
@@ -82,9 +82,7 @@ export async function readNamedRun(
   const mayBeLog = input.format === undefined && options === undefined;
   if (result.kind === 'invalid') {
     const fault = withOptionHint(result.diagnostic, mayBeLog, source);
-    throw new CommandError(
-      ...logs.located(withParserHint(fault, result.suggestion, context), name),
-    );
+    throw new CommandError(...logs.located(withParserHint(fault, result, context), name));
   }
   for (const note of result.notes)
     await context.note(`${visible(`${name}: ${logs.withFiles(note)}`)}\n`);
@@ -98,6 +96,9 @@ type OptionHelp = Partial<Record<keyof LogFileOptions, string>>;
 const HELP: Readonly<Record<string, OptionHelp>> = {
   'log.layout': { parser: 'describe the event format with --parser' },
   'log.no-event': { parser: 'describe the event format with --parser' },
+  'log.checkpoint': {
+    checkpointEvent: 'use --checkpoint-event with a pattern that matches only saved checkpoints',
+  },
   'log.execution': {
     execution: 'select one with --execution',
     separator: 'set the dividing line with --separator',
@@ -112,18 +113,24 @@ const HELP: Readonly<Record<string, OptionHelp>> = {
 /** Adds an event pattern to a hint. It replaces the general advice to write one. */
 function withParserHint(
   fault: Diagnostic,
-  suggestion: ParserSuggestion | undefined,
+  { suggestion, parsers }: ParserAdvice,
   { shell }: Context,
 ): Diagnostic {
+  const option = (pattern: string): string => `--parser ${shellWord(pattern, shell)}`;
+  if (parsers) {
+    const above = `if each text is above its clock, use ${option(parsers.above)}`;
+    return { ...fault, hint: `${above}; if it is below, use ${option(parsers.below)}` };
+  }
   if (suggestion === undefined) return fault;
-  const parser = `--parser ${shellWord(suggestion.pattern, shell)}`;
+  const parser = option(suggestion.pattern);
   const advice = `if the first event's host is ${quote(suggestion.host)}, use ${parser}`;
   const isReplaced = fault.hint === undefined || HELP[fault.code]?.parser !== undefined;
   return { ...fault, hint: isReplaced ? advice : `${fault.hint}; ${advice}` };
 }
 
 function withOptionHint(fault: Diagnostic, mayBeLog: boolean, given: LogFileOptions): Diagnostic {
-  if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
+  const isFormatInDoubt = !['format.encoding', 'log.checkpoint'].includes(fault.code);
+  if (mayBeLog && fault.hint !== undefined && isFormatInDoubt)
     return { ...fault, hint: `${fault.hint}; use --log for a vector-clock log` };
   if (fault.hint === DECREASE_HINT) return fault;
   const help = Object.entries(HELP[fault.code] ?? {})

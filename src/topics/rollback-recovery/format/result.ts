@@ -21,7 +21,14 @@ export interface ParserSuggestion {
   readonly host: string;
 }
 
-export type RunResult = ReadRun | (Invalid & { readonly suggestion?: ParserSuggestion });
+/** The event patterns that may resolve an error. */
+export interface ParserAdvice {
+  readonly suggestion?: ParserSuggestion;
+  /** For a log with two readings: the patterns for text above its clock, and for text below it. */
+  readonly parsers?: { readonly above: string; readonly below: string };
+}
+
+export type RunResult = ReadRun | (Invalid & ParserAdvice);
 
 /** A result without any notes. Unnamed processes are called p0, p1 … */
 export function complete(run: Run, names?: readonly string[]): ReadRun {

@@ -192,6 +192,7 @@ const LOGGED = byCode({
     ['an expression and no log', `${UPLOADED}\n`, '2:1'],
   ],
   'log.layout': [['two clocks on each line', 'a {"a":1} tells b {"b":1}', '1:1']],
+  'log.checkpoint': [['a restored checkpoint', 'a {"a":1} restored checkpoint', '1:3']],
   'log.expression': [
     ['an expression without a host', '(?<clock>.*) (?<event>.*)\n\n{}', '1:1'],
     ['an expression that is none', `${UPLOADED})\n\na {"a":1} x`, '1:1'],

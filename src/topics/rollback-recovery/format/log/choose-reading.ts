@@ -1,11 +1,13 @@
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
+import { quote } from '../../../../support/text/json.js';
 import { recoveryCode } from '../../codes.js';
 import { bareName } from '../process-name.js';
-import type { ReadRun, RunResult } from '../result.js';
+import type { ParserAdvice, ReadRun, RunResult } from '../result.js';
 import { matchingLayouts, sampledEvents, sampleOf } from './choose-layout.js';
 import { parseClock } from './clock.js';
-import { type Entries, entriesOf } from './entries.js';
+import { type Entries, type Entry, entriesOf, withRepeatedClocks } from './entries.js';
 import { firstWordLayout, suggestParser } from './first-word.js';
+import { sidesOf } from './known-layouts.js';
 import { type Layout, positionIn, type RawEvent, type Span } from './layout.js';
 
 /** A layout under which a log's clocks form a run. */
@@ -16,6 +18,8 @@ interface LogReading {
   readonly result: ReadRun;
 }
 
+type Rejection = Invalid & ParserAdvice;
+
 /**
  * Reads a log whose layout is not given. The candidates are the known layouts that match the most
  * lines, and the first word of each line as its host. The clocks decide between them, and the log
@@ -25,16 +29,13 @@ export function chooseReading(
   logText: string,
   span: Span,
   runOf: (entries: Entries, layout: Layout) => RunResult,
-): RunResult {
+): LogReading | Rejection {
   const sample = sampleOf(logText, span);
   const eventsIn = (layout: Layout) => sampledEvents(sample, layout);
   const read = (layout: Layout): LogReading | Invalid => {
     if (overlooksHosts(eventsIn(layout)))
       return reject("cannot tell which word is an event's host");
-    const entries = entriesOf(logText, span, layout);
-    if (entries.kind === 'invalid') return entries;
-    const result = runOf(entries, layout);
-    return result.kind === 'invalid' ? result : { kind: 'reading', layout, entries, result };
+    return readingWith(logText, span, layout, runOf);
   };
   const reject = (message: string): Invalid =>
     invalid(
@@ -43,7 +44,7 @@ export function chooseReading(
       message,
       'specify the event format',
     );
-  const withSuggestion = (error: Invalid): RunResult => {
+  const withSuggestion = (error: Invalid): Rejection => {
     const suggestion = suggestParser(sample);
     return suggestion ? { ...error, suggestion } : error;
   };
@@ -64,10 +65,63 @@ export function chooseReading(
     const isLayoutInDoubt = hasRival || LAYOUT_ERRORS.has(error.diagnostic.code);
     return isLayoutInDoubt ? withSuggestion(error) : error;
   }
+  const sides = sidesOf(chosen.layout);
+  if (sides.length > 0 && hasTextAtBothEnds(logText, span, chosen.entries)) {
+    const [above, below] = sides.map((it) =>
+      it.title === chosen.layout.title ? chosen : read(it),
+    );
+    if (hasTexts(above) && hasTexts(below) && !isSameRun(above.result, below.result))
+      return sideQuestion(logText, above, below);
+  }
   const other = others.find(({ result }) => !isSameRun(result, chosen.result));
-  if (other === undefined) return chosen.result;
+  if (other === undefined) return chosen;
   const titles = `${chosen.layout.title}; or ${other.layout.title}`;
   return withSuggestion(reject(`two layouts match the log equally well: ${titles}`));
+}
+
+/** Reads a log with one layout. */
+export function readingWith(
+  logText: string,
+  span: Span,
+  layout: Layout,
+  runOf: (entries: Entries, layout: Layout) => RunResult,
+): LogReading | Invalid {
+  const entries = entriesOf(logText, span, layout);
+  if (entries.kind === 'invalid') return entries;
+  const result = runOf(entries, layout);
+  return result.kind === 'invalid' ? result : { kind: 'reading', layout, entries, result };
+}
+
+/** Whether there is text before the line of the first clock, and after the line of the last. */
+function hasTextAtBothEnds(logText: string, span: Span, entries: Entries): boolean {
+  const clocks = inLogOrder(entries);
+  const before = logText.slice(span.start, clocks[0]!.start);
+  const after = logText.slice(clocks.at(-1)!.start, span.end);
+  return before.trimStart().includes('\n') && after.trimEnd().includes('\n');
+}
+
+/** Whether a layout gives a run, and finds more than the blank lines next to the clocks. */
+function hasTexts(attempt: LogReading | Invalid | undefined): attempt is LogReading {
+  return attempt?.kind === 'reading' && inLogOrder(attempt.entries).some((it) => it.text.trim());
+}
+
+/** Shows the text that each reading gives to the first clock. */
+function sideQuestion(logText: string, above: LogReading, below: LogReading): Rejection {
+  const { start, text } = inLogOrder(above.entries)[0]!;
+  const message =
+    'the log has two readings, which put a checkpoint or a crash in different places: this ' +
+    `clock belongs to ${quote(text)} above it, or to ` +
+    `${quote(inLogOrder(below.entries)[0]!.text)} below it`;
+  const at = positionIn(logText, start);
+  return {
+    ...invalid(recoveryCode('log.layout'), at, message, 'specify the event format'),
+    parsers: { above: above.layout.pattern!, below: below.layout.pattern! },
+  };
+}
+
+/** All events of a log, in the order of their lines. */
+export function inLogOrder({ hosts }: Entries): readonly Entry[] {
+  return [...hosts.values()].flatMap(withRepeatedClocks).sort((a, b) => a.start - b.start);
 }
 
 const LAYOUT_ERRORS: ReadonlySet<string> = new Set(['log.layout', 'log.no-event']);

@@ -40,6 +40,14 @@ export const LAYOUTS: readonly Layout[] = [
 /** Informal variants of these layouts, which are more prone to false matches. */
 export const LOOSE_LAYOUTS = LOOSE_CLOCKS.flatMap((it) => layoutsWith(it, `(?:${TIME})?`));
 
+/** For a layout with two lines per event: both layouts with its kind of clock. */
+export function sidesOf({ title, pattern }: Layout): readonly Layout[] {
+  if (title !== TEXT_ABOVE && title !== TEXT_BELOW) return [];
+  const all = [...LAYOUTS, ...LOOSE_LAYOUTS];
+  const above = all.findIndex((it) => it.pattern === pattern) - (title === TEXT_BELOW ? 1 : 0);
+  return all.slice(above, above + 2);
+}
+
 /** Every pattern matches a line in linear time. */
 function layoutsWith(clock: string, time = ''): readonly Layout[] {
   const [host, text] = [String.raw`${time}(?<host>(?!->)\S+)`, String.raw`(?<event>\S.*)`];

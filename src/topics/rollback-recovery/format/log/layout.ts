@@ -26,6 +26,8 @@ export interface Layout {
   readonly title: string;
   /** Any assumption that was made in choosing this layout. */
   readonly warning?: string;
+  /** The source of its regular expression, if it has one. */
+  readonly pattern?: string;
   /** The events in a range of text, in order. */
   readonly events: (logText: string, span: Span) => Iterable<RawEvent>;
 }
@@ -40,7 +42,7 @@ export function layoutOf(parser: RegExp, title: string, isLinear = false): Layou
     const matches = matchesIn(parser, logText, span);
     return eventsOf(isLinear ? matches : timed(matches, span));
   };
-  return { title, events };
+  return { title, pattern: parser.source, events };
 }
 
 function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<RawEvent> {

@@ -111,7 +111,10 @@ export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
 
 /** Which log events are checkpoints or crashes, and how they are ordered. */
 export interface EventOptions {
-  /** Matches checkpoint events. Defaults to the word "checkpoint", unless that one failed. */
+  /**
+   * Matches checkpoint events. By default only plain texts such as "checkpoint 2 saved" count, and
+   * any other text that contains "checkpoint" is an error.
+   */
   readonly checkpoint?: RegExp | undefined;
   /**
    * Matches crash events. By default there are none. A host that logs further events is assumed to

@@ -17,15 +17,9 @@ import { visible } from '../../../../support/text/escape.js';
 import { quote } from '../../../../support/text/json.js';
 import { recoveryCode } from '../../codes.js';
 import type { RunFault } from '../../run-fault.js';
+import { checkpointQuestion, isPlainCheckpoint } from '../checkpoint-texts.js';
 import { MAX_EVENTS, MAX_PROCESSES, tooManyProcesses } from '../limits.js';
-import {
-  CHECKPOINT,
-  checkpointNote,
-  failedSpanNotes,
-  listFirst,
-  MAX_SHOWN,
-  unsavedNotes,
-} from '../notes.js';
+import { checkpointNote, failedSpanNotes, listFirst, MAX_SHOWN } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { printedAsJson } from './console.js';
 import { ESCAPE, type ExportPart, ExportSplitter } from './documents.js';
@@ -61,7 +55,7 @@ export class SpansReader implements Reader<RunResult> {
   #firstDocument: { readonly text: Uint8Array | undefined; readonly line: number } | undefined;
 
   constructor(
-    checkpoint = CHECKPOINT,
+    checkpoint?: RegExp,
     readonly maximum = { spans: MAX_SPANS, events: MAX_EVENTS },
   ) {
     this.#spans = new StoredSpans(checkpoint);
@@ -95,9 +89,23 @@ export class SpansReader implements Reader<RunResult> {
       const last = set.spans.at(-1);
       if (last === undefined) return this.#noSpans();
 
-      const found = this.#excess(last.line) ?? runOfSpans(set, this.maximum.events);
+      const fault = this.#excess(last.line) ?? this.#unclearCheckpoints(set);
+      const found = fault ?? runOfSpans(set, this.maximum.events);
       return 'kind' in found ? found : this.#resultOf(found, set);
     });
+  }
+
+  /** Asks about the names that mention a checkpoint, unless all are plain and none has failed. */
+  #unclearCheckpoints({ spans }: SpanSet): Invalid | undefined {
+    if (this.#spans.checkpoint) return undefined;
+    const mentions = spans.flatMap((span) => [
+      ...(span.checkpoint === undefined ? [] : [{ span, name: span.checkpoint }]),
+      ...span.checkpoints.map(({ name }) => ({ span, name })),
+    ]);
+    const unclear = mentions.filter(({ span, name }) => span.isError || !isPlainCheckpoint(name));
+    if (unclear[0] === undefined) return undefined;
+    const names = [...new Set([...unclear, ...mentions])].map(({ name }) => name);
+    return checkpointQuestion(names, this.#positionOf(unclear[0].span));
   }
 
   #noSpans(): Invalid {
@@ -204,16 +212,14 @@ export class SpansReader implements Reader<RunResult> {
     );
   }
 
-  #resultOf(found: RunOfSpans, { unsavedEvents, failedSpans }: SpanSet): RunResult {
+  #resultOf(found: RunOfSpans, { failedSpans }: SpanSet): RunResult {
     const { run, names, events } = found;
     const notes = [
       ...notesOn(found),
-      ...unsavedNotes(unsavedEvents.map(({ name }) => name)),
       ...failedSpanNotes(failedSpans.map(({ name }) => name)),
       ...this.#skippedNotes(),
     ];
-    const unsaved = [...unsavedEvents, ...failedSpans];
-    const withUnsavedCheckpoints = new Set(unsaved.map(({ process }) => process));
+    const withUnsavedCheckpoints = new Set(failedSpans.map(({ process }) => process));
     const placeOf = (fault: RunFault): Position =>
       this.#positionOf(blamedEvent(fault, events)!.span);
     const error = rejectRun(run, placeOf, names.map(visible), 'this message');
@@ -266,7 +272,14 @@ function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
     : { list: pointerOf(path), index: -1 };
 }
 
-function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[] {
+function notesOn({
+  run,
+  names,
+  events,
+  missing,
+  unordered,
+  skipped,
+}: RunOfSpans): readonly string[] {
   const checkpoints = events.flatMap((log) =>
     log.flatMap(({ text }) => (text === undefined ? [] : [text])),
   );
@@ -274,6 +287,13 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
     `read spans from ${count(names.length, 'process')}, with ` +
       `${count(run.messages.length, 'message')}`,
     checkpointNote(checkpoints),
+    ...(unordered === 0
+      ? []
+      : [
+          `timestamps cannot order ${count(unordered, 'checkpoint')} and nearby messages: ` +
+            'assuming the order that rolls back further' +
+            (skipped === 0 ? '' : `, and skipping ${skipped} for which no order is safe`),
+        ]),
     ...(missing === 0
       ? []
       : [

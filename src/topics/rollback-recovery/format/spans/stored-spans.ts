@@ -1,6 +1,6 @@
 import { Interner } from '../../../../support/collections/interner.js';
 import { searchEach } from '../../../../support/input/time-limit.js';
-import { CHECKPOINT, saysUnsaved } from '../notes.js';
+import { MENTIONS_CHECKPOINT } from '../checkpoint-texts.js';
 import { mergeRecords, type SpanRecord } from './merge-records.js';
 import { processKey, processNames, sameProcesses } from './processes.js';
 import type { PlaceInList, SpanEvent, TracedProcess, TracedSpan } from './traced-span.js';
@@ -16,8 +16,6 @@ export interface SpanSet {
   readonly names: readonly string[];
   /** The number of spans that were left out because they have no timestamp. */
   readonly untimed: number;
-  /** The events whose names say that their checkpoint was not saved. */
-  readonly unsavedEvents: readonly UnsavedCheckpoint[];
   /** The spans with an error status that would otherwise be checkpoints. */
   readonly failedSpans: readonly UnsavedCheckpoint[];
 }
@@ -36,10 +34,9 @@ export class StoredSpans {
   #lastListPointer = '';
   /** Records whose names have not yet been tested against the checkpoint pattern. */
   readonly #unfiltered: SpanRecord[] = [];
-  readonly #unsavedEvents: UnsavedCheckpoint[] = [];
-  readonly #failedSpans: UnsavedCheckpoint[] = [];
 
-  constructor(readonly checkpoint: RegExp) {}
+  /** Without a pattern, every name that mentions a checkpoint is kept. */
+  constructor(readonly checkpoint: RegExp | undefined) {}
 
   /**
    * The number of records, plus their checkpoints and the causes after the first, each of which
@@ -84,7 +81,7 @@ export class StoredSpans {
 
   /** Keeps only checkpoint names. On a timeout, the reported offset is the span's line number. */
   #filterNames(): void {
-    const isCheckpoint = (name = '') => name.search(this.checkpoint) >= 0;
+    const isCheckpoint = (name = '') => name.search(this.checkpoint ?? MENTIONS_CHECKPOINT) >= 0;
     const filter = (span: SpanRecord) => {
       const checkpoints = span.checkpoints.filter(({ name }) => isCheckpoint(name));
       span.checkpoints = checkpoints.length === 0 ? NONE : checkpoints;
@@ -92,24 +89,8 @@ export class StoredSpans {
       if (!isCheckpoint(span.checkpoint)) span.checkpoint = undefined;
     };
     const spans = this.#unfiltered.splice(0);
-    if (this.checkpoint === CHECKPOINT) spans.forEach(filter);
+    if (this.checkpoint === undefined) spans.forEach(filter);
     else searchEach(spans, 0, filter, ({ line }) => line);
-  }
-
-  /** Takes out the checkpoints that were not saved. The user's own pattern decides on names. */
-  #removeUnsaved(span: SpanRecord): void {
-    const { process, checkpoint, checkpoints } = span;
-    if (checkpoint !== undefined && span.isError) {
-      this.#failedSpans.push({ process, name: checkpoint });
-      span.checkpoint = undefined;
-    }
-
-    if (this.checkpoint === CHECKPOINT && checkpoints.length > 0) {
-      for (const { name } of checkpoints.filter((event) => saysUnsaved(event.name))) {
-        this.#unsavedEvents.push({ process, name });
-      }
-      span.checkpoints = checkpoints.filter(({ name }) => !saysUnsaved(name));
-    }
   }
 
   close(): SpanSet {
@@ -122,18 +103,21 @@ export class StoredSpans {
     const merged = mergeRecords(this.#records, ({ process }) => written[process]?.service !== '');
     const processes = new Interner<number>(String);
     const spans: StoredSpan[] = [];
+    const failedSpans: UnsavedCheckpoint[] = [];
     for (const span of merged) {
       span.start ??= span.firstEvent;
       if (!hasStart(span)) continue;
       span.process = processes.numberOf(span.process);
-      this.#removeUnsaved(span);
+      if (span.checkpoint !== undefined && span.isError) {
+        failedSpans.push({ process: span.process, name: span.checkpoint });
+        span.checkpoint = undefined;
+      }
       spans.push(span);
     }
 
     const names = processNames(itemsOf(processes).map((index) => this.#processes.item(index)));
     const untimed = merged.length - spans.length;
-    const unsaved = { unsavedEvents: this.#unsavedEvents, failedSpans: this.#failedSpans };
-    return { spans, names, untimed, ...unsaved };
+    return { spans, names, untimed, failedSpans };
   }
 
   /** Discards the texts of the ids, because they take as much memory as the run. */

@@ -36,6 +36,12 @@ export const zipkinSchema = record(
 
 type ZipkinSpan = Infer<typeof zipkinSchema>;
 
+/**
+ * OpenTelemetry's exporters append an event's attributes to its name, as `"name":{…}` in Java,
+ * `{"name": {…}}` in Python and `name: {…}` in Go.
+ */
+const EVENT_WITH_ATTRIBUTES = /^(?:\{?")?([^"]*?)"?: ?\{["}]/;
+
 export function spanOfZipkin(span: ZipkinSpan): TracedSpan {
   const { traceId, parentId } = span;
   const tags = attributesFrom(Object.entries(span.tags ?? {}));
@@ -49,7 +55,7 @@ export function spanOfZipkin(span: ZipkinSpan): TracedSpan {
     start: nanoseconds(span.timestamp),
     duration: nanoseconds(span.duration),
     events: (span.annotations ?? []).map((it) => ({
-      name: it.value,
+      name: EVENT_WITH_ATTRIBUTES.exec(it.value)?.[1] ?? it.value,
       time: 1000n * BigInt(it.timestamp),
     })),
     ...factsOf(tags, tags.has('error')),

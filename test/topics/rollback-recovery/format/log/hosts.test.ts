@@ -116,7 +116,7 @@ test.each([
   ['a tells b {"a":1}\nb hears a {"a":1,"b":1}', ['a', 'b']],
   ['P1 [1, 0] sent to P2\nP2 [1, 1] received from P1', ['P1', 'P2']],
   ['P1 sent to P2 [1, 0]\nP2 received m1 [1, 1]', ['P1', 'P2']],
-  ['Process p0 checkpoint, now [1, 0]', ['p0']],
+  ['Process p0 starts, now [1, 0]', ['p0']],
   ['INFO Node 1 sent, now [1, 0]\nINFO Node 2 received, now [1, 1]', ['1', '2']],
   ['P1 starts, now [1, 0]\nP1 stops, now [2, 0]', ['P1']],
   ['a [1, 0] sent p1\na [2, 0] sent p2\nb [1, 1] got p1\nb [2, 2] got p2', ['a', 'b']],

@@ -16,7 +16,7 @@ test.each(SAMPLES)(
   'the layout, events and checkpoints of a log are detected: $name',
   async (sample) => {
     const { layout, checkpoints = '"checkpoint written to disk"', log } = sample;
-    const result = await readIn(log, {});
+    const result = await readIn(log, sample.options ?? {});
     expect(formatRun(result.run)).toBe('sameview/run 1\np0: . [] m2! m1?\np1: m2? [] m1!\n');
     expect(result.names).toEqual(['bank', 'shop']);
     expect(result.notes.slice(0, 2)).toEqual([
@@ -73,19 +73,6 @@ test('the delimiter on the second line of a ShiViz file can name the executions'
   expect(await told(log, { execution: 'two' })).toContain('p0 b: .\n');
 });
 
-test('only the whole word "checkpoint" marks an event as a checkpoint', async () => {
-  const texts = ['Checkpoint 3', 'checkpointed', 'checkpointer=on', 'checkpoint-interval 5'];
-  const log = texts.map((text, i) => `${text}\na {"a":${i + 1}}\n`).join('');
-  const result = await readRun([Buffer.from(log)], {});
-  expect(result).toMatchObject({
-    kind: 'run',
-    notes: [
-      `layout: ${TEXT_FIRST} (4 events)`,
-      'found 2 checkpoint events: "Checkpoint 3", "checkpointed"',
-    ],
-  });
-});
-
 const EVENTS = [
   ['a', 1, 0, 'start'],
   ['b', 0, 1, 'checkpoint'],
@@ -120,7 +107,7 @@ slowLaw([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: draws(
       const parts = { H, E, t: time, C: clock.replace('A', `${a}`).replace('B', `${b}`) };
       return layout.replace(/^/gm, prefix).replace(/[HEtC]/g, (it) => parts[it as 'H']);
     });
-    expect(await told(lines.join('\n'), {})).toContain(RUN);
+    expect(await told(lines.join('\n'), { checkpoint: /checkpoint/ })).toContain(RUN);
   },
 );
 

@@ -52,6 +52,7 @@ interface Sample {
   readonly layout: string;
   /** What the checkpoints are called. */
   readonly checkpoints?: string;
+  readonly options?: { readonly checkpoint: RegExp };
   readonly log: string;
 }
 
@@ -106,6 +107,7 @@ export const SAMPLES: readonly Sample[] = [
     name: 'arrays as clocks',
     layout: 'text, host and clock on one line',
     checkpoints: '"checkpoint written to disk at"',
+    options: { checkpoint: /checkpoint/ },
     log: told((it) => {
       const before = it.host === 'bank' ? [it.bank - 1, 0] : [it.shop === 1 ? 0 : 3, it.shop - 1];
       return `${it.text} at ${it.host} [${before.join(', ')}] -> [${it.bank}, ${it.shop}]`;

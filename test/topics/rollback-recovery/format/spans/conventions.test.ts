@@ -44,14 +44,14 @@ function otlp(spans: readonly Span[]): string {
   return lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-async function read(text: string) {
-  const result = await readRun([Buffer.from(text)]);
+async function read(text: string, checkpoint?: RegExp) {
+  const result = await readRun([Buffer.from(text)], checkpoint && { checkpoint });
   if (result.kind !== 'run') throw new Error(result.diagnostic.message);
   return result;
 }
 
-async function linesOf(text: string) {
-  const { run, names } = await read(text);
+async function linesOf(text: string, checkpoint?: RegExp) {
+  const { run, names } = await read(text, checkpoint);
   return formatRun(run, names).trim().split('\n').slice(1);
 }
 
@@ -179,7 +179,7 @@ describe('in Zipkin', () => {
     'the parts of a span add up in any order, including a late error',
     async (records, hasFailed) => {
       const late = hasFailed ? [{ traceId: '1', id: '1', tags: { error: 'timeout' } }] : [];
-      expect(await linesOf(JSON.stringify([...late, ...records]))).toContainEqual(
+      expect(await linesOf(JSON.stringify([...late, ...records]), /checkpoint/)).toContainEqual(
         expect.stringMatching(hasFailed ? /web: m1! \[\]$/ : /web: m1! \[\] m2\?$/),
       );
     },

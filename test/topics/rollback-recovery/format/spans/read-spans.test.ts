@@ -222,8 +222,8 @@ const SPARSE = {
       startTime: 10,
       duration: 9,
       logs: [
-        { timestamp: 12, fields: [{ key: 'message', value: 'checkpoint by message' }] },
-        { timestamp: 11, fields: [{ key: 'event', value: 'checkpoint by event' }] },
+        { timestamp: 12, fields: [{ key: 'message', value: 'checkpoint saved' }] },
+        { timestamp: 11, fields: [{ key: 'event', value: 'checkpoint taken' }] },
         { timestamp: 13, fields: [{ key: 'event', value: 'cache miss' }] },
         { timestamp: 14 },
       ],

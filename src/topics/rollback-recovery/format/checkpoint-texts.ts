@@ -1,0 +1,44 @@
+import { type Invalid, invalid, type Position } from '../../../support/input/diagnostic.js';
+import { count } from '../../../support/text/count.js';
+import { visible } from '../../../support/text/escape.js';
+import { recoveryCode } from '../codes.js';
+
+/** Without a pattern from the user, a text that matches this must be a plain checkpoint. */
+export const MENTIONS_CHECKPOINT = /checkpoint/i;
+
+const PLAIN = new RegExp(
+  '^((takes?|took|saved|completed) (a )?)?checkpoint(ed)?' +
+    '( (saved|written|taken|done|completed?))?( to disk)?$',
+);
+
+/** Spaces, numbers and punctuation. An equals sign is kept, because "saved=0" is not "saved". */
+const SEPARATORS = /[\s\d\p{P}<>|+~^$`]+/u;
+const IGNORED_WORDS: ReadonlySet<string> = new Set(['', 'trace', 'debug', 'info']);
+
+/** Whether a text says that a checkpoint was taken, and nothing else. */
+export function isPlainCheckpoint(text: string): boolean {
+  const words = text.toLowerCase().split(SEPARATORS);
+  return PLAIN.test(words.filter((word) => !IGNORED_WORDS.has(word)).join(' '));
+}
+
+const MAX_LISTED = 20;
+
+/** Texts may differ only near their ends, so much more is shown than in a note. */
+const MAX_LENGTH = 200;
+
+/** Asks which events are checkpoints. The texts are listed in the order in which they are given. */
+export function checkpointQuestion(texts: readonly string[], at: Position): Invalid {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text.trim(), (counts.get(text.trim()) ?? 0) + 1);
+  const listed = [...counts].slice(0, MAX_LISTED).map(([text, times]) => {
+    const shown = text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
+    return `${visible(JSON.stringify(shown))} (${count(times, 'time')})`;
+  });
+  const more = counts.size > MAX_LISTED ? ` and ${counts.size - MAX_LISTED} more` : '';
+  return invalid(
+    recoveryCode('log.checkpoint'),
+    at,
+    `cannot tell which of these events are saved checkpoints: ${listed.join(', ')}${more}`,
+    'give a pattern that matches only the saved checkpoints',
+  );
+}
