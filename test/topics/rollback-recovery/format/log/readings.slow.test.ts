@@ -169,12 +169,12 @@ const LOGS: readonly (readonly [what: string, log: string, options?: LogOptions]
   [
     'a crash that mentions a checkpoint saves nothing, and a note says so',
     'x\na {"a":1}\ncrash during checkpoint\na {"a":2}',
-    { crash: /crash/ },
+    { checkpoint: /checkpoint/, crash: /crash/ },
   ],
   [
     'several crashes that mention a checkpoint share one note',
     [...'abcde'].map((host) => event('crash during checkpoint', host, `{"${host}":1}`)).join(''),
-    { crash: /crash/ },
+    { checkpoint: /checkpoint/, crash: /crash/ },
   ],
   [
     'a crash that events follow is over',
