@@ -20,7 +20,7 @@ export interface SpanSet {
   readonly failedSpans: readonly UnsavedCheckpoint[];
 }
 
-export interface UnsavedCheckpoint {
+interface UnsavedCheckpoint {
   readonly process: number;
   readonly name: string;
 }
