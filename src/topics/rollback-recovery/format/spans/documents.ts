@@ -1,12 +1,5 @@
-import {
-  bytesOf,
-  GrowingBuffer,
-  isBlank,
-  readableText,
-  textOf,
-} from '../../../../support/input/bytes.js';
+import { bytesOf, GrowingBuffer, isBlank, readableText } from '../../../../support/input/bytes.js';
 import { cleanLine } from '../../../../support/input/clean-line.js';
-import { damagedBytesOf } from '../../../../support/input/encoding/encoding.js';
 import { LINE_FEED } from '../../../../support/input/lines.js';
 
 /** A complete document, a truncated document, or a line of other text. */
@@ -144,8 +137,7 @@ function cleaned(line: Uint8Array) {
     line[0]! <= SPACE || (line[0] === BRACE && !DOCKER.every((it, i) => line[i] === it));
   if (isBare && !line.includes(ESCAPE)) return { text: line, source: undefined, offset: 0 };
   const clean = cleanLine(readableText(line.subarray(0, -1)));
-  const isDamaged = clean.text.includes('\ufffd') && textOf(line) === undefined;
-  return { ...clean, text: (isDamaged ? damagedBytesOf : bytesOf)(`${clean.text}\n`) };
+  return { ...clean, text: bytesOf(`${clean.text}\n`) };
 }
 
 const [OPENS, CLOSES, QUOTES, COLON] = [1, 2, 3, 4];

@@ -18,6 +18,7 @@ import { quote } from '../../../../support/text/json.js';
 import { recoveryCode } from '../../codes.js';
 import type { RunFault } from '../../run-fault.js';
 import { checkpointQuestion, isPlainCheckpoint } from '../checkpoint-texts.js';
+import { damagedName } from '../damaged-name.js';
 import { MAX_EVENTS, MAX_PROCESSES, tooManyProcesses } from '../limits.js';
 import { checkpointNote, failedSpanNotes, listFirst, MAX_SHOWN } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
@@ -166,6 +167,9 @@ export class SpansReader implements Reader<RunResult> {
   /** Stores the spans of the value at `path`, and stops as soon as the export is too large. */
   #store(spans: Iterable<TracedSpan | undefined>, path: Path, line: number): Invalid | undefined {
     for (const span of spans) {
+      const damaged = span && damagedName(namesIn(span), () => startOf(line));
+      if (damaged) return damaged;
+
       if (span) this.#spans.add(span, placeBelow(path, span), line);
       else this.#untimedSpans++;
 
@@ -239,6 +243,11 @@ export class SpansReader implements Reader<RunResult> {
 
 const startOf = (line: number): Position => ({ line, column: 1 });
 
+/** The names and identifiers that tell spans and processes apart. */
+function namesIn({ id, causes, process }: TracedSpan): readonly string[] {
+  return [id, ...causes, process.namespace, process.service, process.instance];
+}
+
 const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
 
 /**
@@ -308,5 +317,9 @@ function parseDocument(text: Uint8Array, part: ExportPart): Omit<Located, 'at'> 
   const value = parseQuickly(text, MAX_VALUES_IN_RUN, text === part.text ? part.colons : undefined);
   if (value !== undefined) return { kind: 'value', value };
   const { line, column } = part;
-  return locateJson(text, { line, column }, { maxValues: MAX_VALUES_IN_RUN });
+  return locateJson(
+    bytesOf(readableText(text)),
+    { line, column },
+    { maxValues: MAX_VALUES_IN_RUN },
+  );
 }
