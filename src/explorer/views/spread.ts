@@ -8,7 +8,8 @@ import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { whyWitnessIn } from '../../similarity/link/deadline-witness.js';
 import { differenceText } from '../../similarity/link/explain-difference.js';
 import { marksOf } from '../../similarity/link/link-marks.js';
-import { silenceAfter } from '../../similarity/link/link-reason.js';
+import { linkReason, silenceAfter } from '../../similarity/link/link-reason.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { plural } from '../../support/text/count.js';
 import { processNames } from '../../support/text/list.js';
 import { type Names, processName } from '../../support/text/names.js';
@@ -77,27 +78,30 @@ export function spreadText(comparison: Comparison, round: number, names: Names):
   ].join(' ');
 }
 
-/** Processes that learn of the difference from the same sender share one sentence. */
+/**
+ * Says how each process finds out. A message that passes the difference on comes before any other
+ * cause, because the diagram marks it. Its receivers share one sentence.
+ */
 function reasons(
-  { comparisons }: Comparison,
+  comparison: Comparison,
   processes: readonly number[],
   names: Names,
 ): readonly string[] {
-  const bySender = new Map<number, number[]>();
-  const sentences: string[] = [];
-  for (const process of processes) {
-    const compared = comparisons[process]!;
-    const cause = compared.difference?.cause;
-    const why = differenceText(compared.difference, names);
-    if (cause?.kind !== 'told') sentences.push(`${processName(names, process)} ${why}.`);
-    else bySender.set(cause.sender, [...(bySender.get(cause.sender) ?? []), process]);
-  }
-  for (const [sender, receivers] of bySender)
-    sentences.push(
+  const news = linkReason(comparison).news.filter(({ to }) => processes.includes(to));
+  const noticed = processes
+    .filter((process) => !news.some(({ to }) => to === process))
+    .map((process) => {
+      const why = differenceText(comparison.comparisons[process]!.difference, names);
+      return `${processName(names, process)} ${why}.`;
+    });
+  const told = [...groupBy(news, ({ from }) => from)].map(([sender, messages]) => {
+    const receivers = messages.map(({ to }) => to);
+    return (
       `${processNames(receivers, names)} ${plural(receivers.length, 'learns', 'learn')} it ` +
-        `from ${processName(names, sender)}.`,
+      `from ${processName(names, sender)}'s round-${messages[0]!.round} message.`
     );
-  return sentences.slice(0, MAX_REASONS);
+  });
+  return [...noticed, ...told].slice(0, MAX_REASONS);
 }
 
 /** The proof's idea: processes that know the difference are silent, so that it does not spread. */
@@ -138,7 +142,7 @@ export function endText(comparison: Comparison, names: Names): string {
   const earlyDecisionText = whyWitnessIn(comparison, witnesses[0], names);
   if (earlyDecisionText !== undefined) return earlyDecisionText;
   return witnesses.length === 0
-    ? 'This is not a link, because no process is correct in both and has the same view.'
+    ? 'The two do not form a link, because no process is correct in both and has the same view.'
     : `After the last round, ${processName(names, witnesses[0]!)} still has the same view in both.`;
 }
 

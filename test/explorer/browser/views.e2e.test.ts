@@ -12,7 +12,7 @@ describe('the detail tabs of a link', () => {
     const { page } = visit;
     expect(await page.locator('.spread p').allTextContents()).toEqual([
       expect.stringContaining('p3 is silent afterwards, so no other process finds out.'),
-      expect.stringContaining('p1 and p2 learn it from p3.'),
+      expect.stringContaining("p1 and p2 learn it from p3's round-2 message."),
     ]);
     await page.getByRole('slider', { name: 'Rounds' }).press('Home');
     expect(await visit.text('.spread p')).toMatch(/^At the start, no process can distinguish/);
@@ -94,4 +94,9 @@ describe('the glossary', () => {
     await visit.press('Escape');
     expect(await page.evaluate(() => document.activeElement?.className)).toBe('term');
   });
+});
+
+test('at a ≈, "Who knows" says that it compares the two ends', async () => {
+  const visit = await chromium.explore('-n 4 -f 2 #stop=silence-2&tab=who-knows');
+  expect(await visit.text('.who-knows .lead')).toContain('only the two ends');
 });

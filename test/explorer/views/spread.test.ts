@@ -58,7 +58,7 @@ describe('the way a link’s change propagates from process to process', () => {
     const leaking = compare(model, x('0000'), x('0000 p0@1-p3'));
     expect(hidingText(leaking, {})).toBe('The change does not stay hidden');
     expect(endText(leaking, {})).toBe(
-      'This is not a link, because no process is correct in both and has the same view.',
+      'The two do not form a link, because no process is correct in both and has the same view.',
     );
     expect(leakOf(leaking)).toBeUndefined();
   });
@@ -75,8 +75,14 @@ describe('the way a link’s change propagates from process to process', () => {
     );
     const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
     expect(spreadText(leaking, 2, {})).toBe(
-      'After round 2, p1–p3 can distinguish the executions. p1 and p2 learn it from p3.',
+      'After round 2, p1–p3 can distinguish the executions. ' +
+        "p1 and p2 learn it from p3's round-2 message.",
     );
+  });
+
+  test('names the message that the diagram marks, and not one that a crashed process omits', () => {
+    const longer = compare({ n: 3, f: 1, rounds: 2 }, x('000'), x('000 p0@1-p2'));
+    expect(spreadText(longer, 2, {})).toContain("p1 learns it from p2's round-2 message.");
   });
 });
 

@@ -29,6 +29,7 @@ export class WhoKnows implements Panel {
   readonly hasViewer = false;
   readonly #hidden = new Spread('Where it stays hidden');
   readonly #leaking = new Spread('Where it leaks');
+  readonly #lead = h('p', { class: 'lead' });
   readonly #when = h('output');
   readonly #round: HTMLInputElement = h('input', {
     type: 'range',
@@ -49,7 +50,7 @@ export class WhoKnows implements Panel {
   readonly element = h(
     'section',
     { class: 'who-knows' },
-    h('p', { class: 'lead' }, LEAD),
+    this.#lead,
     h('div', { class: 'stepper row' }, this.#player.button, this.#when, this.#round),
     h('div', { class: 'beside' }, this.#hidden.element, this.#leaking.element),
   );
@@ -61,6 +62,7 @@ export class WhoKnows implements Panel {
     if (this.#shown?.comparison === comparison) return;
     const leak = leakOf(comparison);
     this.#shown = { ...link, leak };
+    fill(this.#lead, link.row && !link.level.isLink ? ENDS_LEAD : LEAD);
     set(this.#leaking.element, 'hidden', leak === undefined);
     this.#leaking.element.style.order = this.#isLeakFirst ? '-1' : '';
     const { rounds } = (leak?.comparison ?? comparison).model;
@@ -77,7 +79,8 @@ export class WhoKnows implements Panel {
     const cells = spreads.map(({ cell }) => cell!);
     // A note about one diagram starts with its name, for which a whole title is too long.
     const named = spreads.map(({ cell, name }) => ({ ...cell!, name }));
-    return layOutPicture({ ...picture(LEAD, LEAD, named, this.#when.value), cells });
+    const lead = this.#lead.textContent;
+    return layOutPicture({ ...picture(lead, lead, named, this.#when.value), cells });
   }
 
   /** The extra round is the point of the comparison, so it must not be scrolled out of view. */
@@ -101,6 +104,8 @@ export class WhoKnows implements Panel {
 }
 
 const LEAD = 'Something changes. Which processes notice, and how does the news spread?';
+const ENDS_LEAD =
+  'This view compares only the two ends of the ≈, and skips the links between them.';
 
 const LEAKS: Readonly<Record<Leak['kind'], string>> = {
   unhidden: 'It leaks if no other process is silent',
