@@ -1,6 +1,7 @@
 import { firstErrorWithFix } from '../../proof/advice/choose-advice.js';
 import { diagnosisOf } from '../../proof/advice/diagnosis.js';
 import type { RejectedChain } from '../../proof/check/checked-chain.js';
+import { formOf, rejectionSummary } from '../../report/chain/check-answer.js';
 import { withValidityHint } from '../../report/chain/validity-hint.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 
@@ -17,6 +18,8 @@ interface AdvisedError {
   /** The check whose first fault is explained. */
   readonly shown: RejectedChain;
   readonly error: Diagnostic;
+  /** What follows the word `rejected`. */
+  readonly summary: string;
 }
 
 /** The first error of a chain as `check` words it. A web page leaves the edit to its editor. */
@@ -29,5 +32,7 @@ export async function advisedError(
   const first = searchesFix ? await firstErrorWithFix(checked, diagnosis) : diagnostics[0];
   const fixed = withValidityHint(first, shown, { hasGoals: false });
   const { fix: _, ...withoutEdit } = fixed;
-  return { shown, error: terminal ? fixed : withoutEdit };
+  const form = formOf(checked, diagnosis);
+  const summary = rejectionSummary({ form, diagnostic: fixed, links: shown.faulty.right });
+  return { shown, error: terminal ? fixed : withoutEdit, summary };
 }

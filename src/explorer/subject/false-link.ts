@@ -1,9 +1,9 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../model/notation/notation.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
-import type { GivenChain } from './subject.js';
+import type { GivenChain, PageRejection } from './subject.js';
 
-interface FalseLink {
+interface FalseLink extends Pick<PageRejection, 'summary' | 'headline'> {
   readonly executions: readonly [Execution, Execution];
   readonly witness: number | undefined;
   readonly reason: string;
@@ -31,7 +31,7 @@ export function reachedSubject(
 export function falseLinkSubject(
   origin: Pick<GivenChain, 'file' | 'model' | 'names'>,
   diagnostic: Diagnostic,
-  { executions, witness, reason }: FalseLink,
+  { executions, witness, ...words }: FalseLink,
 ): GivenChain {
   const subject = reachedSubject(origin, diagnostic, executions[0]);
   return {
@@ -39,6 +39,6 @@ export function falseLinkSubject(
     total: 2,
     executions: executions.map((it) => formatExecution(it)),
     witnesses: [null, witness ?? null],
-    verdict: { ...subject.verdict, link: 1, reason },
+    verdict: { ...subject.verdict, link: 1, ...words },
   };
 }

@@ -123,9 +123,9 @@ function reasonLines(
   }
   if (level.parent) return own;
   if (subject.kind === 'given' && subject.verdict.kind !== 'rejected') {
-    const { words, advice = [] } = subject.verdict;
+    const { words, gapLines = [], advice = [] } = subject.verdict;
     const hintLines = advice.flatMap((hint) => `hint: ${hint}`.split('\n'));
-    const paragraphs = [capitalize(words.join(' ')), ...hintLines];
+    const paragraphs = [capitalize(words.join(' ')), ...gapLines, ...hintLines];
     return [...own, ...paragraphs.flatMap((text) => prose(text, width))];
   }
   const stop = 'theorem' in subject && contradictionStop(level, shown.names, subject.theorem);

@@ -53,11 +53,19 @@ export function renderRejectedStep(
   const names = typedLink({ executions, names: step.names }, at, sourceLine, first);
 
   const { hint, fix: _, ...withoutAdvice } = diagnostic;
-  const headline = namingInstance({ ...withoutAdvice, message: linkHeadline(fault, first) });
+  const headline = { ...withoutAdvice, message: stepHeadline(step, diagnostic, first) };
   const heading = renderDiagnostic(headline, file, style).trimEnd();
   const comparison = compareExecutions({ fault, executions, names }, context);
   const advice = hint === undefined ? '' : `\n${renderAdvice(diagnostic, style)}\n`;
   return `${heading}\n\n${comparison}${advice}`;
+}
+
+/** An error's first line. For an invalid link, it leaves the details to what is shown below it. */
+export function stepHeadline(step: RejectedStep, diagnostic: Diagnostic, first: number): string {
+  const { fault } = step.rejected;
+  return 'standings' in fault
+    ? namingInstance({ ...diagnostic, message: linkHeadline(fault, first) }).message
+    : diagnostic.message;
 }
 
 function compareExecutions(

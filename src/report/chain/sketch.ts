@@ -55,7 +55,7 @@ export function describeSketch(
     text: (screen) =>
       verdictHead(file, screen) +
       `${[result.slice(0, -1), ...meaning].join('\n')}\n` +
-      (hints === 'all' ? `${gapsText(sketch, screen.style)}\n${remedies}\n` : ''),
+      (hints === 'all' ? `\n${gapsText(sketch, screen.style)}\n${remedies}\n` : ''),
     data: {
       file,
       claim: 'similar',
@@ -78,13 +78,13 @@ export function describeSketch(
 }
 
 /** Lists the gaps, with the number of links that each one needs. */
-function gapsText(sketch: Sketch, style: Style): string {
+export function gapsText(sketch: Sketch, style: Style): string {
   const written = writtenGaps(sketch);
   const rows = written
     .slice(0, MAX_LISTED)
     .map((it) => [`line ${it[0]!.at.line}`, it[0]!.ends.join(' ≈ '), filledLinksText(it)]);
   const more = written.length > MAX_LISTED ? `  … and ${written.length - MAX_LISTED} more\n` : '';
-  return `\n${columns(rows, style)}${more}`;
+  return columns(rows, style) + more;
 }
 
 /** The verdict on a sketch in sentences: what it lacks, and what it would prove. */

@@ -247,7 +247,7 @@ describe('the page of a chain that the user wrote', () => {
     const visit = await chromium.explore('-', { stdin: bad });
     expect(await visit.title()).toBe('Link 4');
     expect(await visit.text('.verdict')).toMatch(
-      /^rejected: <stdin>:8:2: link\.view-differs: link 4/,
+      /^rejected: link 4 is invalid .*<stdin>:8:2: link\.view-differs: /,
     );
     expect(await visit.text('.relation')).toContain('≁');
     expect(await visit.violations()).toEqual([]);
@@ -289,6 +289,15 @@ describe('the page of a chain that the user wrote', () => {
       'p3’s viewfaulty, but the same while it runs in both',
     );
     expect(await visit.violations()).toEqual([]);
+  });
+
+  test('lists the gaps of a sketch as check does', async () => {
+    const stdin = 'sameview/chain 1\nn=3 f=1\n000\n≈ 100\n≈ 111\n';
+    const visit = await chromium.explore('-', { stdin });
+    expect(await visit.page.locator('.verdict li').allTextContents()).toEqual([
+      'line 4  000 ≈ 100  5 links',
+      'line 5  100 ≈ 111  10 links',
+    ]);
   });
 
   test('does not show an unfinished chain as a proof', async () => {

@@ -28,25 +28,25 @@ const REJECTED = {
   ],
   'too many crashes': [
     'n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n~ 000 p0@1 p1@1:p2',
-    'Rejected at line 6.',
+    'Rejected at line 6: the chain has an invalid execution (links 1 and 2 are valid).',
     /2 processes crash/,
     /^The last valid link\. p0’s round-1 message to p1 is lost/,
   ],
   'an invalid second execution': [
     'n=3 f=1\n000\n~ 000 p0@1 p1@1',
-    'Rejected at line 4.',
+    'Rejected at line 4: the chain has an invalid execution.',
     /2 processes crash/,
     /^The last valid execution\./,
   ],
   'a false ≈': [
     'n=3 f=1 rounds=2\n000\n≈ 111',
-    'Rejected at line 4.',
+    'Rejected at line 4: the sketch has an invalid step.',
     /^No chain connects 000 to 111/,
     /^p0 has input 1/,
   ],
   'a false statement with variables': [
     'n=3 f=1\nα_j^i ~ α_{j+1}^i\n\nα^i ~ α^{i+1}',
-    'Rejected at line 5.',
+    'Rejected at line 5: a statement is false.',
     /i ?= ?0/,
     /^p0 has input 1/,
   ],
@@ -86,15 +86,24 @@ test.each(['a wrong witness', 'too many crashes'] as const)(
     const visit = await chromium.explore('-', { stdin: `sameview/chain 1\n${chain}\n` });
     expect(await visit.page.evaluate(verdictLines)).toEqual(
       [verdict, reason, ...excerpt, /^Hint: /, step].map((words) => ({
-        text: expect.stringMatching(words),
+        text: typeof words === 'string' ? words : expect.stringMatching(words),
         isInView: true,
       })),
     );
-    expect(await visit.text('.top .verdict')).toMatch(
-      /^rejected: <stdin>:\d+:\d+: [a-z.-]+: (link 1|the 4th execution) is invalid(: 2 [^:]*)?$/,
-    );
   },
 );
+
+test.each<readonly [string, string]>([
+  ...Object.entries(REJECTED).map(([kind, [chain]]) => [kind, chain] as const),
+  ['a false instance on a path', 'n=3 f=1\n000\nfor 0 ≤ i < n\n  ~ α^{i+1}'],
+])('the header has the verdict and the error that check prints for %s', async (_, chain) => {
+  const stdin = `sameview/chain 1\n${chain}\n`;
+  const page = await sameview('explore -', { stdin });
+  const visit = await chromium.open(chromium.save(page.stdout));
+  const lines = (await sameview('check -', { stdin })).stdout.trim().split('\n');
+  const shown = await visit.page.locator('.top .verdict p').allTextContents();
+  expect(shown.slice(0, 2)).toEqual([lines.at(-1), lines[0]]);
+});
 
 test('a witness that does not exist is drawn as written, in the link and in its row', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1\n000\n~p1 000 p0@1-p2\n~p3 000 p0@1\n';
