@@ -113,6 +113,24 @@ test.each(SIZES.flatMap((size) => SCREENS.map((viewport) => [size, viewport] as 
   },
 );
 
+test.each(['who-knows', 'process'])('the presented view %s shrinks to fit', async (tab) => {
+  const viewport = { width: 1280, height: 720 };
+  const visit = await chromium.explore(`-n 4 -f 2 #stop=3&tab=${tab}&present`, { viewport });
+  await expect.poll(() => hiddenHeight(visit)).toBe(0);
+});
+
+test.each(['b', '.'])('%s blanks a presented proof until the next step', async (key) => {
+  const visit = await chromium.explore('-n 4 -f 2 #stop=3&present');
+  const isVisible = () => visit.page.locator('main').isVisible();
+  for (const end of [key, 'PageDown', 'ArrowLeft', 'Escape']) {
+    await visit.press(key);
+    expect(await isVisible()).toBe(false);
+    await visit.press(end);
+    expect(await isVisible()).toBe(true);
+  }
+  expect(await visit.text('.place')).toBe('3 of 12');
+});
+
 test('PageDown shows the rest of a stop that cannot fit, before it leaves', async () => {
   const viewport = { width: 1000, height: 360 };
   const visit = await chromium.explore('-n 5 -f 3 #stop=contradiction&present', { viewport });

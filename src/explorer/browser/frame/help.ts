@@ -17,6 +17,7 @@ const CHAIN_KEYS: readonly KeyRow[] = [
   ['w', 'show the witness’s view'],
   ['v', 'switch between the executions and one process’s view'],
   ['p', 'presentation mode, in which PageDown and PageUp follow the tour'],
+  ['b .', 'when presenting, blank the screen until the next step'],
 ];
 
 const RUN_KEYS: readonly KeyRow[] = [

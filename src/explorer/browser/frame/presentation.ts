@@ -64,6 +64,7 @@ export class Presentation {
     if (this.#isOn && !isOn) this.#leaveFullScreen();
     this.#isOn = isOn;
     set(document.body, 'data-presented', isOn);
+    document.body.classList.remove('blank');
     this.addressBar.markPresented(isOn);
   }
 
@@ -85,12 +86,13 @@ export class Presentation {
   }
 
   #onKey(event: KeyboardEvent): void {
-    if (!this.#isOn || this.#shown === undefined) return;
+    if (!this.#isOn || this.#shown === undefined || isBrowserShortcut(event)) return;
     // Escape keeps its other effects, so it also closes the help or the glossary.
     if (event.key === 'Escape') this.#end();
+    blankOnKey(event);
 
     const isPageKey = event.key === 'PageDown' || event.key === 'PageUp';
-    if (!isPageKey || isBrowserShortcut(event)) return;
+    if (!isPageKey) return;
     event.preventDefault();
     document.querySelector<HTMLDialogElement>('dialog[open]')?.close();
     closeGlossary();
@@ -100,6 +102,16 @@ export class Presentation {
     if (isForward) this.#shown.clicker.forward();
     else this.#shown.clicker.back();
   }
+}
+
+/** Remote controls send `b` or `.` to blank the screen, which lasts until the next step. */
+function blankOnKey(event: KeyboardEvent): void {
+  if (/^(?:Arrow|Page|Home|End)/.test(event.key)) document.body.classList.remove('blank');
+
+  const isTyped = event.target instanceof HTMLInputElement && event.target.type === 'text';
+  if (isTyped || !['b', '.'].includes(event.key)) return;
+  event.preventDefault();
+  document.body.classList.toggle('blank');
 }
 
 function ignoreRefusal(): void {}

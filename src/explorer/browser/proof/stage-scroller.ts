@@ -32,11 +32,15 @@ export class StageScroller {
     readonly bar: HTMLElement,
   ) {}
 
-  /** Calls `show`, and scrolls to the top of the new position, or to where the reader left it. */
+  /**
+   * Calls `show`, and scrolls to where the reader left the position. A new one starts at its top,
+   * but the hidden steps of a row open in place.
+   */
   move(from: ChainPosition, to: ChainPosition, show: () => void): void {
     const left = this.#scrolled.scrollTop;
-    const offset = this.#offsets.get(keyOf(to)) ?? 0;
-    if (to.stop === undefined) this.#offsets.set(keyOf(from), left);
+    const opensSteps = to.around !== undefined && to.level === from.level;
+    const offset = this.#offsets.get(keyOf(to)) ?? (opensSteps ? left : 0);
+    if (to.stop === undefined || to.around !== undefined) this.#offsets.set(keyOf(from), left);
     else this.#offsets.clear();
 
     this.#scrolled.scrollTop = 0;
@@ -91,6 +95,6 @@ export class StageScroller {
   }
 }
 
-function keyOf({ stop, level }: ChainPosition): string {
-  return stop === undefined ? `links ${level.from} to ${level.to}` : `stop ${stop}`;
+function keyOf({ stop, level, around }: ChainPosition): string {
+  return [stop, level.from, level.to, around].join();
 }
