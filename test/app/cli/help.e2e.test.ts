@@ -52,7 +52,9 @@ async function expectToRun(example: string): Promise<void> {
     const lacksFile = exit === 2 && /file\.unreadable|algorithm\.unloadable/.test(output);
     if (lacksFile && /\.py|homework\.json/.test(line)) return;
     expect(exit, `${line}\n${stderr}`).toBeLessThanOrEqual(1);
-    const notes = stderr.replace(PROGRESS, '').replace(/^Saved the assignment.*\n(?: .*\n)*/, '');
+    const notes = stderr
+      .replace(PROGRESS, '')
+      .replace(/^.*secret, because it gives .*\n(?: .*\n)*/, '');
     expect.soft(notes.replace(EXPECTED_NOTE, ''), line).toBe('');
     expect.soft(stdout, line).not.toMatch(/^(\S+: )?warning: /m);
     const [, file] = / -o (\S+\.\w+)/.exec(line) ?? [];

@@ -34,6 +34,15 @@ const chainLines = (text: string) => text.match(/^(?:~p\? )?[01]{4}.*$/gm)!.join
 const names = (count: number) =>
   `name\n${Array.from({ length: count }, (_, i) => `Student ${i + 1}\n`).join('')}`;
 
+test('every worksheet that is made from an assignment comes with its commands', async () => {
+  const first = 'worksheet --exercises witness --format form -o ./hw.txt';
+  const saved = 'worksheet ./hw.assignment.json --format form -o ./hw.txt';
+  for (const line of [first, first, `${first} -n 5`, saved, `${saved} --redraw 1`]) {
+    const { stderr } = await run(line);
+    expect(stderr, line).toMatch(/Keep \S+ secret.*\n.* --solution .*\n {2}sameview grade /);
+  }
+});
+
 describe('--redraw', () => {
   test('replaces one exercise in every variant, also in those of late students', async () => {
     write('class.csv', names(2));
@@ -138,7 +147,8 @@ describe('a saved assignment', () => {
   test('gets a note if a draw is the exercise of a later variant', async () => {
     const printed = async (draw: number) => {
       saveAssignment({ variants: 4 }, [{ exercise: 'detour', draws: { 1: draw } }]);
-      return (await run('worksheet ./hw.assignment.json --format form')).stderr;
+      const { stderr } = await run('worksheet ./hw.assignment.json --format form');
+      return stderr.replace(/^Keep .* secret.*/ms, '');
     };
     const notes: string[] = [];
     for (let draw = 1; draw < 400 && !notes.at(-1); draw++) {
