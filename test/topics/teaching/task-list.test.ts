@@ -202,10 +202,9 @@ describe('a rerun', () => {
 
   test('with other exercises keeps the parts and texts, and warns', async () => {
     const { text, stderr } = await graded(await editedFile(), `${CREATE} next`);
-    expect(JSON.parse(text(FILE)).parts).toEqual([
-      { exercise: 'next', points: 1, text: 'Look.' },
-      SILENCE,
-    ]);
+    // Whether an exercise needs another draw depends on the random seed.
+    const { parts } = JSON.parse(text(FILE), (key, value) => (key === 'draws' ? undefined : value));
+    expect(parts).toEqual([{ exercise: 'next', points: 1, text: 'Look.' }, SILENCE]);
     expect(stderr).toMatch(/other values for --exercises\..*\.bak/s);
   });
 });
