@@ -32,9 +32,11 @@ export interface Stream extends Sink {
   readonly screen: Screen;
 }
 
-/** The error for a feature that this host lacks. */
-export function needsShell(what: string): CommandError {
-  return usageError(`${what} is not available here`, 'run sameview from a terminal instead');
+/** The error for a feature that this host lacks. `alternative` is advice that works here. */
+export function needsShell(what: string, alternative?: string): CommandError {
+  const advice = 'run sameview from a terminal instead';
+  const hint = alternative === undefined ? advice : `${alternative}, or ${advice}`;
+  return usageError(`${what} is not available here`, hint);
 }
 
 /** Rejects an option that would change a scenario's inputs, or never end. @throws CommandError */
