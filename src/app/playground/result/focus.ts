@@ -24,6 +24,13 @@ export function focusOn(file: string | undefined, session: Session, output: Prog
   const isAboutFile = file === undefined || (fileResults.size === 0 && isInLine(session, file));
   if (isAboutFile) return { exit, verdict, missing: output.missing, goals: output.goals, failures };
 
+  // The command's verdict is that of a file which has failed, and may not even exist.
+  const [failure, ...others] = failures;
+  if (failure) {
+    const [subject, outcome] = failure;
+    return { exit: outcome.exit, verdict: outcome.verdict, subject, failures: others };
+  }
+
   const subject = subjectOf(session);
   const missing = fileResults.size === 0 ? output.missing : undefined;
   return { exit, verdict, subject, missing, failures };

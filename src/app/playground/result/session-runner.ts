@@ -264,7 +264,9 @@ export class SessionRunner {
 
   #showResult(evaluation: Evaluation): void {
     const { missing, subject } = focusOn(this.#file, this.#session, evaluation);
-    this.result.show({ ...evaluation, missing, stderr: this.#notesOf(evaluation) }, subject);
+    // A report on several files names each of them itself.
+    const heading = evaluation.fileResults ? undefined : subject;
+    this.result.show({ ...evaluation, missing, stderr: this.#notesOf(evaluation) }, heading);
     this.#figure = evaluation.figure;
     set(this.saveFigure, 'hidden', this.#figure === undefined);
     this.actions.shown(evaluation);

@@ -35,6 +35,12 @@ test.each([
   expect(focus.failures.map(([name]) => name)).toEqual(failures);
 });
 
+test('next to a file that was not checked, a failure is not blamed on a file that passes', async () => {
+  const line = 'check right.chain absent.chain';
+  const focus = focusOn('half.chain', { line, files }, await outputOf(line));
+  expect(focus).toMatchObject({ subject: 'absent.chain', verdict: 'invalid', failures: [] });
+});
+
 test('advice, goals and the diagram are those of the file on the screen', async () => {
   const line = 'check right.chain half.chain -f 1';
   const output = await outputOf(line);
