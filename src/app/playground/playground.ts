@@ -12,11 +12,11 @@ import { embeddedText } from '../../explorer/browser/frame/embedded.js';
 import { onKeys } from '../../explorer/browser/keys.js';
 import { menu, textButton, themeButton } from '../../explorer/browser/widgets/controls.js';
 import { commandsOf } from '../../scenario/command-line.js';
-import { list } from '../../support/text/list.js';
 import { newLine, substitutedLine } from './files/checking-line.js';
 import { restoreHandedOut } from './files/handed-out.js';
-import { joiningNews, placedFiles } from './files/joining-files.js';
+import { fileList, joiningNews, placedFiles } from './files/joining-files.js';
 import { OutputKeeper } from './files/output-keeper.js';
+import { type Move, ownerQuestion } from './files/owner-question.js';
 import type { PlaygroundData } from './html.js';
 import { linkTo } from './link/link.js';
 import {
@@ -41,8 +41,9 @@ import {
   type Session,
   typeIn,
   withEdited,
+  withRenamed,
 } from './session.js';
-import { textsOf } from './source/opened-files.js';
+import { contentsOf } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
 import { EXAMPLES, TABS, type Tab, tabFor, tabForType } from './tabs.js';
 
@@ -381,40 +382,49 @@ class Playground {
    * type. They join the current document instead if that has an assignment, or if none has a type.
    */
   async #open(chosen: readonly File[]): Promise<void> {
-    const texts = await textsOf(chosen);
+    const contents = await contentsOf(chosen);
     // A string is an error message.
-    if (typeof texts === 'string') return this.#source.editing.tell(texts);
-    if (assignmentsIn(this.#session).length > 0) return this.#join(texts);
+    if (typeof contents === 'string') return this.#source.editing.tell(contents);
+    if (assignmentsIn(this.#session).length > 0) return this.#join(contents);
 
-    const opened = { line: '', files: placedFiles({ line: '', files: {} }, texts) };
+    const opened = { line: '', files: placedFiles({ line: '', files: {} }, contents) };
     for (const name of [...assignmentsIn(opened), ...Object.keys(opened.files)]) {
       const type = typeIn(opened, name);
       if (type === undefined) continue;
       this.#loadPrivately({ ...opened, line: this.#newLine(opened, name) }, tabForType(type));
       return this.#source.select(name);
     }
-    this.#join(texts);
+    this.#join(contents);
   }
 
-  /** Adds files to the current document, and asks first if that replaces an edited one. */
-  #join(texts: Session['files']): void {
-    const files = placedFiles(this.#session, texts);
+  /** Adds files to the current document after the `moves`, and asks first if a name is taken. */
+  #join(contents: Session['files'], moves: readonly Move[] = []): void {
+    const current = (): DocumentVersion =>
+      moves.reduce((version, [from, to]) => withRenamed(version, from, to), this.#session);
+    const session = current();
+    const files = placedFiles(session, contents);
     const names = Object.keys(files);
     const [first] = names;
     if (first === undefined) return;
 
     const add = (): void => {
-      this.#change(withEdited(this.#session, files), joiningNews(this.#session, names));
+      this.#change(withEdited(current(), files), joiningNews(session, names));
       this.#source.select(first);
     };
-    const changed = names.filter((name) => files[name] !== this.#session.files[name]);
-    const edited = editedAmong(this.#session, changed);
-    const question = [
-      'Nothing was opened yet, because this document has another version. ',
-      textButton(`Replace your version of ${list(edited)}`, add),
-    ];
-    if (edited.length === 0) add();
-    else this.#source.editing.tell(question);
+    const changed = names.filter((name) => String(files[name]) !== String(session.files[name]));
+    const edited = editedAmong(session, changed);
+    const whose = ownerQuestion(session, files, (owned, moved) => this.#join(owned, moved));
+    if (whose === undefined && edited.length === 0) {
+      add();
+      return;
+    }
+
+    this.#source.editing.tell([
+      whose ?? 'Nothing was opened yet, because this document has another version. ',
+      edited.length > 0
+        ? textButton(`Replace your version of ${fileList(edited)}`, add)
+        : undefined,
+    ]);
   }
 
   async #share(): Promise<void> {

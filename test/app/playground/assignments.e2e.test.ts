@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../../src/app/playground/session.js';
@@ -193,6 +194,87 @@ test('opened files join an assignment, are graded as suggested, and go into no l
 
   await enter(visit, suggested);
   expect(await visit.text('.report')).toMatch(/ada +answer1 +right/);
+});
+
+async function openFolder(visit: Visit, path: string): Promise<void> {
+  const chooser = visit.page.waitForEvent('filechooser');
+  await visit.click('Open folder');
+  await (await chooser).setFiles(path);
+}
+
+/** Makes a worksheet on the opening screen, and returns what an instructor needs to grade it. */
+async function setHomework() {
+  const visit = await chromium.visit(PAGE);
+  await finished(visit);
+  await enter(visit, 'worksheet --exercises missing -o hw.html');
+  await visit.sees('Saved hw.assignment.json in this document');
+  await reload(visit);
+  const report = await visit.text('.report');
+  expect(report).toMatch(/Keep hw.assignment.json secret.*\n.* --solution -o key.html/);
+
+  const [grade = ''] = /grade .*/.exec(report) ?? [];
+  const [name = ''] = /answer1\.\w+/.exec((await visit.saved('Download hw.html')).text) ?? [];
+  const assignment = write('hw.json', (await storedFiles(visit))['hw.assignment.json']!);
+  const key = await sameview(`worksheet ${assignment} --solution --format form`);
+  return { visit, grade, name, right: key.stdout, wrong: key.stdout.replace(/^~p\d/m, '~p9') };
+}
+
+test('a class is graded from the opening screen, with a folder of submissions', async () => {
+  const { visit, grade, name, right, wrong } = await setHomework();
+  write(`class/ada/${name}`, right);
+  write(`class/bob/${name}`, wrong);
+  await openFolder(visit, dirname(write('class/.DS_Store', '\0\0\0\x01Bud1\0')));
+  await visit.sees(`To grade the submissions, run: ${grade}`);
+  expect(await storedFiles(visit)).toHaveProperty([`submissions/class/bob/${name}`], wrong);
+
+  await enter(visit, grade);
+  const { text } = await visit.saved('Download grades.csv');
+  expect(text).toMatch(/ada,1,.*\n.*bob,0,/s);
+});
+
+test('Open asks whose a file is if its name is taken, even by the same answer', async () => {
+  const { visit, grade, name, right, wrong } = await setHomework();
+  await openFiles(visit, { [name]: right });
+  await visit.sees(`Added submissions/${name}`);
+  await openFiles(visit, { [name]: right });
+  await visit.page.getByLabel('Whose is the new one?').fill('bob');
+  await visit.page.getByLabel('Whose is the earlier one?').fill('ada');
+  await visit.click('Add submission');
+  await openFiles(visit, { [name]: wrong });
+  await visit.page.getByLabel('Whose is the new one?').fill('cem');
+  await visit.press('Enter');
+
+  await enter(visit, grade);
+  const { text } = await visit.saved('Download grades.csv');
+  expect(text).toMatch(/ada,1,.*\n.*bob,1,.*\n.*cem,0,/s);
+});
+
+test('with several assignments, the notice has the command for each', async () => {
+  const text = readFileSync('examples/starters/homework.json', 'utf8');
+  const visit = await open({ line: 'view 01', files: { 'a.json': text, 'b.json': text } });
+  await openFiles(visit, { 'ada.txt': 'no' });
+  await visit.sees('Added submissions/ada.txt');
+  expect(await visit.text('.notice')).toMatch(/\ngrade a.json submissions .*\ngrade b.json /);
+});
+
+test('--redraw replaces an exercise on Enter, and not again on a reload', async () => {
+  const visit = await open(NO_FILES);
+  await enter(visit, SHEET);
+  const first = await storedFiles(visit);
+  await enter(visit, 'worksheet hw.assignment.json --redraw 1 -o hw.html');
+  const redrawn = await storedFiles(visit);
+  expect(redrawn['hw.assignment.json']).not.toBe(first['hw.assignment.json']);
+
+  await reload(visit);
+  expect(await storedFiles(visit)).toEqual(redrawn);
+});
+
+test('the error for PDF or PNG suggests a file that the page can write', async () => {
+  const visit = await open(NO_FILES);
+  await type(visit, 'worksheet --exercises witness -o hw.pdf');
+  expect(await visit.text('.report')).toContain('use -o hw.html');
+  await type(visit, 'draw -n 3 -f 1 -o a.png');
+  expect(await visit.text('.report')).toContain('use -o a.svg');
 });
 
 test('Open asks before it replaces an edited file', async () => {

@@ -59,7 +59,9 @@ export class OutputKeeper {
 
     const plan = planOutput(session, files, run.reads ?? []);
     // A change erases the steps to redo, so after Undo it waits for a request.
-    const isWanted = this.#isRequested || !(session.holdsOutput || this.page.history().canRedo);
+    const isHeld = session.holdsOutput || this.page.history().canRedo;
+    // Each run of --redraw replaces the exercise again, which a reload or Open must not do.
+    const isWanted = this.#isRequested || !(isHeld || /\s--redraw\b/.test(session.line));
     if (plan.kind === 'too-large') {
       this.page.reject(plan.reason);
     } else if (isAgreed || (plan.kind === 'add' && isWanted)) {
@@ -97,5 +99,6 @@ function savedNews(before: DocumentVersion, files: readonly NamedText[]): string
   const saved = `Saved ${list(files.map(([name]) => name))} in this document.`;
   const added = { line: before.line, files: Object.fromEntries(files) };
   const isFirstAssignment = assignmentsIn(before).length === 0 && assignmentsIn(added).length > 0;
-  return isFirstAssignment ? `${saved} To add students’ submissions, choose Open.` : saved;
+  const advice = 'To add students’ submissions, choose Open or Open folder.';
+  return isFirstAssignment ? `${saved} ${advice}` : saved;
 }

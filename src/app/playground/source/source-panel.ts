@@ -95,7 +95,8 @@ export class SourcePanel {
       this.#files,
       this.#name,
       this.#remove,
-      textButton('Open', () => this.#picker.click(), { title: 'Open files from your computer' }),
+      this.#openButton('Open', 'files'),
+      this.#openButton('Open folder', 'a folder'),
       this.editing.buttons,
       this.#discard,
     ];
@@ -165,6 +166,15 @@ export class SourcePanel {
     this.#showFile(name);
     this.mark(this.#remarks, this.#goals);
     this.actions.switched();
+  }
+
+  /** A browser's dialog selects either files or a folder, so each needs a button. */
+  #openButton(label: string, choice: 'files' | 'a folder'): HTMLElement {
+    const choose = (): void => {
+      this.#picker.webkitdirectory = choice === 'a folder';
+      this.#picker.click();
+    };
+    return textButton(label, choose, { title: `Open ${choice} from your computer` });
   }
 
   #chainOptions(): ChainOptions | string | undefined {

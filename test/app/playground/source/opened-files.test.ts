@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { textsOf } from '../../../../src/app/playground/source/opened-files.js';
+import { contentsOf } from '../../../../src/app/playground/source/opened-files.js';
 
-const opened = (bytes: Buffer) => textsOf([new File([new Uint8Array(bytes)], 'a.py')]);
+const opened = (bytes: Buffer) => contentsOf([new File([new Uint8Array(bytes)], 'a.py')]);
 
 test.each([
   ['UTF-8', Buffer.from('# é\nx = 1\n')],
@@ -18,5 +18,7 @@ test('says why a file that is too large, or not valid text, cannot be opened', a
 });
 
 test('says how to grade a zip archive, instead of asking for UTF-8', async () => {
-  expect(await textsOf([new File(['PK\x03\x04\0\0'], 'class.zip')])).toContain('from a terminal');
+  expect(await contentsOf([new File(['PK\x03\x04\0\0'], 'class.zip')])).toContain(
+    'from a terminal',
+  );
 });
