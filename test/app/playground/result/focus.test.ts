@@ -35,7 +35,7 @@ test.each([
   expect(focus.failures.map(([name]) => name)).toEqual(failures);
 });
 
-test('next to a file that was not checked, a failure is not blamed on a file that passes', async () => {
+test('next to an unchecked file, the badge names the file that has failed', async () => {
   const line = 'check right.chain absent.chain';
   const focus = focusOn('half.chain', { line, files }, await outputOf(line));
   expect(focus).toMatchObject({ subject: 'absent.chain', verdict: 'invalid', failures: [] });
