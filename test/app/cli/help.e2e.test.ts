@@ -43,6 +43,9 @@ const PROGRESS = /^(Wrote |Replay it| {2}sameview ).*\n/gm;
 const EXPECTED_NOTE =
   /^note: (.* is (only )?a sketch|with --logged|.* folds the repeated steps).*\n/gm;
 
+/** `--redraw` always says where the earlier exercise is kept. */
+const REDRAWN = /^warning: \S+ had another exercise .*\n/m;
+
 /** Runs an example. If it needs the reader's algorithm or assignment, only its usage is checked. */
 async function expectToRun(example: string): Promise<void> {
   for (const line of example.split(' && ')) {
@@ -54,6 +57,7 @@ async function expectToRun(example: string): Promise<void> {
     expect(exit, `${line}\n${stderr}`).toBeLessThanOrEqual(1);
     const notes = stderr
       .replace(PROGRESS, '')
+      .replace(REDRAWN, '')
       .replace(/^.*secret, because it gives .*\n(?: .*\n)*/, '');
     expect.soft(notes.replace(EXPECTED_NOTE, ''), line).toBe('');
     expect.soft(stdout, line).not.toMatch(/^(\S+: )?warning: /m);
