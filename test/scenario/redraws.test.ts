@@ -11,7 +11,8 @@ const STALE: CommandReport = { comparisons: [{ kind: 'stale', file: 'a b.svg' }]
 
 function plannedIn(directory: string, run = "draw -o 'a b.svg' | check") {
   const figures = [locate('a b.svg', directory)];
-  return plannedOf({ run }, { directory: resolve(directory), figures });
+  const repeatableCommands = run.startsWith('draw') ? [0] : [];
+  return plannedOf({ run }, { directory: resolve(directory), figures, repeatableCommands });
 }
 
 test.each([
