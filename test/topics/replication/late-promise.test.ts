@@ -8,5 +8,5 @@ test.each([
   const steps = [{ campaign: 0 }, { deliver: 'all' }];
   const stdin = JSON.stringify({ format: 'sameview/replication', version: 1, servers, steps });
   const { stdout } = await sameview('replicate -', { stdin });
-  expect(stdout.match(/p\d(?='s promise arrives too late)/g)).toEqual(late);
+  expect(stdout.match(/p\d(?='s promise for ballot \d+ arrives too late)/g)).toEqual(late);
 });

@@ -42,6 +42,8 @@ class Narrator {
   readonly #lines: string[] = [];
   /** Slots that a server has executed since the last line. */
   readonly #executed = new Map<number, number[]>();
+  /** The ballot of the latest campaign, under whose heading the next lines appear. */
+  #ballot: number | undefined;
 
   constructor(story: Story) {
     this.#cluster = story.cluster;
@@ -96,6 +98,7 @@ class Narrator {
     if (campaign === undefined) return [`${storyEventText(event, DEFAULT_NAMES)}.`];
     const server = this.#servers[campaign.server]!;
     const { id, chosen, machine } = server;
+    this.#ballot = campaign.ballot;
     const own = server.votes.filter(({ slot }) => !chosen.some((it) => it.slot === slot));
     this.#reports.set(id, { by: [id], votes: own.map((vote) => ({ ...vote, server: id })) });
     const known =
@@ -125,11 +128,18 @@ class Narrator {
   ): readonly string[] {
     const { to, from } = message;
     const promise = sent.find((it) => it.kind === 'promise');
-    if (promise) return [`  p${to} promises, reporting that it ${votesText(promise.votes)}.`];
-    if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
-      return [
-        `  p${to} ignores p${from} because it has promised ballot ${this.#servers[to]?.promised}.`,
-      ];
+    if (promise) {
+      const report = `reporting that it ${votesText(promise.votes)}`;
+      return promise.ballot === this.#ballot
+        ? [`  p${to} promises, ${report}.`]
+        : [`p${to} promises ballot ${promise.ballot} to p${from}, ${report}.`];
+    }
+    if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0)) {
+      const reason = `because it has promised ballot ${this.#servers[to]?.promised}`;
+      return message.ballot === this.#ballot
+        ? [`  p${to} ignores p${from} ${reason}.`]
+        : [`p${to} ignores p${from}'s ${message.kind} for ballot ${message.ballot} ${reason}.`];
+    }
     return message.kind === 'promise' ? this.#narratePromise(message, servers[to]!) : [];
   }
 
@@ -143,10 +153,9 @@ class Narrator {
     const { leading } = this.#servers[to]!;
     if (after.leading === leading) {
       const reason =
-        leading?.ballot === ballot
-          ? 'has already started phase 2'
-          : `has given up ballot ${ballot}`;
-      return [`p${from}'s promise arrives too late to count, because p${to} ${reason}.`];
+        leading?.ballot === ballot ? 'has already started phase 2' : 'has given up that ballot';
+      const promise = `p${from}'s promise for ballot ${ballot}`;
+      return [`${promise} arrives too late to count, because p${to} ${reason}.`];
     }
     reports.by.push(from);
     reports.votes.push(...votes.map((vote) => ({ ...vote, server: from })));
