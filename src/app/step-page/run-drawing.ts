@@ -57,11 +57,9 @@ export class RunDrawing {
     return this.#drawing.legendWordsFor(diagram);
   }
 
-  /** Makes the frame tall enough for a panel, and scrolls to the panel with the step's event. */
+  /** Scrolls to the panel with the step's event. */
   #scrollTo(step: number): void {
     const { element } = this;
-    element.style.setProperty('--panel-height', `${Math.ceil(this.#drawing.panelHeight)}px`);
-
     const spot = latestSpot(this.subject, step);
     const panel = spot && this.#drawing.placeOf(spot);
     if (panel === undefined) {
@@ -71,6 +69,11 @@ export class RunDrawing {
 
     const top = element.getBoundingClientRect().top + element.clientTop;
     element.scrollTop += scrollDistance({ top, height: element.clientHeight }, panel);
+
+    // A tall slot table pushes the frame out of its pane, and behind the position bar.
+    const pane = element.closest('main');
+    const hidden = top + element.clientHeight - (pane?.getBoundingClientRect().bottom ?? 0);
+    if (hidden > 0) pane?.scrollBy(0, hidden);
   }
 }
 

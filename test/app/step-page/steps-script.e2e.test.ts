@@ -93,6 +93,16 @@ describe('the page of a run', () => {
     expect(lastServer?.y).toBeLessThan(Math.min(y + height, bar?.y ?? 0) - 20);
   });
 
+  test('keeps a story’s current event above the position bar at 1280×720', async () => {
+    const story = 'scenarios/replication/replicate-slides/slides.json';
+    const visit = await chromium.explore(story, { viewport: { width: 1280, height: 720 } });
+    await visit.press('End');
+    const label = visit.page.locator('.log-diagram text', { hasText: 'for slot 12' }).last();
+    const event = await label.boundingBox();
+    const bar = await visit.page.locator('.bar').boundingBox();
+    expect(event && event.y + event.height).toBeLessThan(bar?.y ?? 0);
+  });
+
   test('names the messages that are lost in transit, as recover does', async () => {
     const stdin = 'web: order! [] x\ndb: [] order? x\n';
     const [lost] = /^Lost in transit: order.*/m.exec(

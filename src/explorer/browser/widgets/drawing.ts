@@ -60,12 +60,6 @@ export class Drawing {
     return rollbacks ? { lost: 'lost in transit' } : { ...LEGEND_LABELS, ...this.labels };
   }
 
-  /** The height of the tallest panel, in pixels. */
-  get panelHeight(): number {
-    const heights = [...this.#panels.children].map((it) => it.getBoundingClientRect().height);
-    return Math.max(0, ...heights);
-  }
-
   /** Where the window shows a spot of the diagram, and the panel that has it. */
   placeOf({ row, column }: Pick<Spot, 'row' | 'column'>): PanelPlace | undefined {
     let columns = 0;
