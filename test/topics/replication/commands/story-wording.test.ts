@@ -179,7 +179,7 @@ test('only the slots that a server has executed count, if it executes past a gap
 test('a late prepare is told with its ballot, and not as part of a later campaign', async () => {
   const steps = [{ campaign: 0 }, { campaign: 1 }, { deliver: 'all' }];
   const text = await told({ steps });
-  expect(text).toMatch(/Phase 1 with ballot 2[^]*\np2 promises ballot 1 to p0, reporting/);
+  expect(text).toMatch(/Phase 1 with ballot 2.*\np2 promises ballot 1 to p0, reporting/s);
   expect(text).toContain(
     "\np1 ignores p0's prepare for ballot 1 because it has promised ballot 2.",
   );
