@@ -1,4 +1,5 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import type { CommandError } from '../../commands/framework/command-error.js';
 import { checkOptions } from '../../commands/framework/declare/check-options.js';
 import type {
   CommandAnswer,
@@ -18,6 +19,7 @@ export interface Answers {
   readonly main: CommandAnswer;
   readonly attachments: readonly CommandAnswer[];
   readonly onWritten?: Reply['onWritten'];
+  readonly ifTooLarge?: ((error: CommandError) => CommandAnswer) | undefined;
 }
 
 /** A command that commander has parsed, and that is ready to run. */
@@ -48,7 +50,14 @@ export async function runAction(context: ProgramContext, action: ParsedAction): 
   for (const note of await ignoredOptionNotes(command, [...attachments, main])) {
     await context.note(note);
   }
-  return { main, attachments, onWritten: reply.onWritten };
+  const { onWritten, ifTooLarge } = reply;
+  return {
+    main,
+    attachments,
+    onWritten,
+    ifTooLarge:
+      ifTooLarge && ((error) => ({ ...commandAnswer(command, ifTooLarge(error)), result })),
+  };
 }
 
 function attachmentsOf({ attachment }: Reply): readonly Reply[] {

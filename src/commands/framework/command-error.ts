@@ -1,3 +1,4 @@
+import { isIncomplete } from '../../support/input/code-kinds.js';
 import type { Diagnostic } from '../../support/input/diagnostic.js';
 
 /**
@@ -15,6 +16,11 @@ export class CommandError extends Error {
   ) {
     super(diagnostic.message);
   }
+}
+
+/** Whether an error says that the work or its output exceeds a limit. */
+export function isLimitError(error: unknown): error is CommandError {
+  return error instanceof CommandError && isIncomplete(error.diagnostic.code);
 }
 
 /** The error for invalid or conflicting options and arguments. */

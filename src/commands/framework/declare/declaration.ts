@@ -2,6 +2,7 @@ import type { Command } from '@commander-js/extra-typings';
 import type { Answer } from '../../../report/answer.js';
 import type { PictureSize } from '../../options/picture.js';
 import type { Reporter } from '../../options/specs/reporter.js';
+import type { CommandError } from '../command-error.js';
 import type { Context } from '../host/context.js';
 import type { ResultOf } from './result.js';
 
@@ -22,6 +23,8 @@ export interface Reply extends Answer {
   readonly form?: OutputForm;
   /** A second output, such as a grade table next to the report. It is written first. */
   readonly attachment?: Reply;
+  /** What to write if an output exceeds a limit. By default, that is only the error. */
+  readonly ifTooLarge?: (error: CommandError) => Reply;
   /** Runs once every output is written, and not at all if one of them fails. */
   readonly onWritten?: () => Promise<void>;
 }

@@ -1,7 +1,12 @@
-import { usageError } from '../../../commands/framework/command-error.js';
+import {
+  type CommandError,
+  isLimitError,
+  usageError,
+} from '../../../commands/framework/command-error.js';
 import type { OutputForm, Reply } from '../../../commands/framework/declare/declaration.js';
 import type { OptionUse } from '../../../commands/framework/declare/option-traits.js';
 import type { Context } from '../../../commands/framework/host/context.js';
+import { failedAnswer } from '../../../commands/framework/output/failed-answer.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
 import { highlightedProcess } from '../../../commands/options/highlight.js';
 import { type OptionalPicture, optionalPictureOptions } from '../../../commands/options/picture.js';
@@ -20,7 +25,12 @@ import type { DrawnOutcome } from '../report/refute/figure.js';
 import { reachedReproduction } from '../report/refute/reproduce.js';
 import { tooFewProcesses } from './explore/too-few-processes.js';
 import { DECISION_NAMES } from './option-table.js';
-import { type LimitOptions, type SettingOptions, settingFrom } from './options.js';
+import {
+  type LimitOptions,
+  MAX_TRACED_PROCESSES,
+  type SettingOptions,
+  settingFrom,
+} from './options.js';
 import { performIsolated } from './run-search.js';
 
 /*
@@ -73,18 +83,36 @@ export function reportForm(options: FigureOptions): OutputForm {
   return isReportFile(options) ? { reporter, output } : { reporter };
 }
 
-/** With more processes, finding the messages that cause a violation takes too long for a figure. */
-export const MAX_TRACED_PROCESSES = 100;
-
 const EXECUTION_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
 
 type CounterexampleOptions = FigureOptions & SettingOptions & LimitOptions;
 
 /**
  * Adds the counterexample to a verdict, as a figure or a page, or else an execution that a
- * `sometimes` check has found. If that takes standard output, the verdict goes to standard error.
+ * `sometimes` check has found. If that is too large, the verdict is still printed, with the error.
  */
 export async function withCounterexample(
+  context: Context,
+  reference: string,
+  verdict: Reply,
+  judgement: Judgement,
+  options: CounterexampleOptions,
+): Promise<Reply> {
+  const ifTooLarge = (error: CommandError): Reply => ({
+    ...verdict,
+    outcome: 'incomplete',
+    stderr: failedAnswer('refute', error).stderr!,
+  });
+  try {
+    return { ...(await withFigure(context, reference, verdict, judgement, options)), ifTooLarge };
+  } catch (error) {
+    if (!isLimitError(error)) throw error;
+    return ifTooLarge(error);
+  }
+}
+
+/** If the figure takes standard output, the verdict goes to standard error. */
+async function withFigure(
   context: Context,
   reference: string,
   verdict: Reply,

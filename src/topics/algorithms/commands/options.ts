@@ -125,3 +125,6 @@ export const COIN_HINT =
 export const UNUSED_COIN_NOTE =
   'The algorithm does not take a coin, so every coin gives the same result. ' +
   `To use the coin, ${COIN_HINT}.\n`;
+
+/** With more processes, finding the messages that cause a violation takes too long for a figure. */
+export const MAX_TRACED_PROCESSES = 100;

@@ -33,7 +33,6 @@ import {
   figureReply,
   isDrawn,
   isPage,
-  MAX_TRACED_PROCESSES,
   pageReply,
   reportForm,
 } from './figure.js';
@@ -52,6 +51,7 @@ import { nonUniformWarnings } from './option-warnings.js';
 import {
   algorithmArgument,
   type LimitOptions,
+  MAX_TRACED_PROCESSES,
   type ProblemOptions,
   referenceOf,
   settingFrom,

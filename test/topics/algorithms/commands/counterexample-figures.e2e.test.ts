@@ -198,3 +198,15 @@ test('markup in a figure’s title is escaped in SVG, TikZ and Mermaid', async (
     expect(stdout).not.toContain(raw);
   }
 });
+
+test('if the figure is too large, refute prints its verdict and exits with 3', async () => {
+  const file = join(folder, 'large.mmd');
+  const line = [...FLOODSET, '-o', file, '--title', 'long '.repeat(10_000)];
+  const { stdout, stderr, exit } = await sameview(line);
+  expect(stdout).toBe((await sameview(FLOODSET)).stdout);
+  expect([exit, stderr]).toEqual([3, expect.stringContaining('picture.too-large')]);
+  expect(existsSync(file)).toBe(false);
+
+  const json = await sameview([...line, '--json']);
+  expect([json.exit, JSON.parse(json.stdout).verdict]).toEqual([3, 'refuted']);
+});
