@@ -13,7 +13,7 @@ describe('the page’s URL', () => {
   law([
     fc.bigInt({ min: 0n, max: 10n ** 200n }),
     fc.option(fc.nat(999), { nil: undefined }),
-    fc.constantFrom(undefined, 'process', 'graph', 'counterexample'),
+    fc.constantFrom(undefined, 'process', 'graph'),
   ])('round-trips its link, process and tab', (link, process, tab) => {
     const address = { link, process, tab };
     expect(parseFragment(formatFragment(address))).toEqual(address);

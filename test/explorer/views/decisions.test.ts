@@ -32,7 +32,6 @@ describe('the decisions of an algorithm', () => {
   const algorithm = {
     name: 'floodset',
     verdict: '',
-    words: [],
     samples: [
       { index: '1', decides: '0' },
       { index: '2', decides: 'broken' },
@@ -42,7 +41,6 @@ describe('the decisions of an algorithm', () => {
       before: [decided(0), decided(1), decided(0)],
       after: [decided(1), null, decided(1)],
     },
-    counterexample: { execution: '000', decisions: [], violation: '', processes: [] },
   };
 
   test('are shown for the executions on which it was run, and as "?" elsewhere', () => {

@@ -27,3 +27,9 @@ export function phraseText(part: Phrase, names: Names): string {
   if ('value' in part) return valueName(names, part.value);
   return part.map((it) => phraseText(it, names)).join('');
 }
+
+/** Lists the processes that a phrase names. */
+export function processesIn(part: Phrase): readonly number[] {
+  if (typeof part !== 'object' || 'value' in part) return [];
+  return 'process' in part ? [part.process] : part.flatMap(processesIn);
+}

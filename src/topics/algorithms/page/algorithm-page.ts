@@ -3,6 +3,7 @@ import { handleOf, slotOf } from '../../../draw/board/board.js';
 import { each, fill, h, set } from '../../../explorer/browser/dom.js';
 import { arrowKeys, listenTo } from '../../../explorer/browser/keys.js';
 import { button } from '../../../explorer/browser/widgets/controls.js';
+import { Drawing } from '../../../explorer/browser/widgets/drawing.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { failuresName, isByzantine } from '../../../model/failures/adversary.js';
 import { crashRound } from '../../../model/failures/delivery.js';
@@ -17,7 +18,7 @@ import { BoardFrame } from './board-frame.js';
 import { ByzantineControls } from './byzantine-controls.js';
 import { failedRun } from './failed-run.js';
 import { withOnlyForgeries } from './forgeries.js';
-import { type AlgorithmSubject, inModel, type RunPlace, readRun } from './place.js';
+import { type AlgorithmSubject, fitsOnBoard, inModel, type RunPlace, readRun } from './place.js';
 import { RoundTable } from './round-table.js';
 import { runBoard } from './run-board.js';
 import type { AlgorithmRunner, AnswerSource } from './runner.js';
@@ -36,6 +37,7 @@ const INSTRUCTIONS: Readonly<Record<string, string>> = {
 const DEFAULT_INSTRUCTIONS = 'Click a message to drop or deliver it, or an input to change it.';
 const RECORDED_INSTRUCTIONS =
   'This execution is a recording. You can step through it, but not change it.';
+const NOT_TRACED = 'This execution is too large to show its messages and states round by round.';
 
 /**
  * Shows an algorithm in one execution. The reader can edit it, unless it is a recording.
@@ -56,6 +58,8 @@ export class AlgorithmPage {
   readonly #numbering: Names;
   readonly #table: RoundTable;
   readonly #board = new BoardFrame((handle) => this.#onBoardClick(handle));
+  /** Takes the place of the board if the execution is too large for it. */
+  readonly #excerpt = new Drawing();
   readonly #title = h('h1');
   readonly #verdict = h('div', { class: 'outcome', role: 'status' });
   readonly #notice = h('p', { class: 'notice', role: 'status' });
@@ -111,7 +115,7 @@ export class AlgorithmPage {
 
   /** The board comes right after the verdict, so that a phone shows both without scrolling. */
   #main(): HTMLElement {
-    const { model, preface } = this.subject;
+    const { model, preface, recording } = this.subject;
     const how = this.#runner
       ? (INSTRUCTIONS[failuresName(model)] ?? DEFAULT_INSTRUCTIONS)
       : RECORDED_INSTRUCTIONS;
@@ -124,17 +128,25 @@ export class AlgorithmPage {
       this.#search?.elements,
       this.#notice,
     );
-    const board = [this.#board.element, this.#board.legend];
+    const notes = recording?.diagram.notes ?? [];
+    const board = fitsOnBoard(model)
+      ? [this.#board.element, this.#board.legend]
+      : [this.#excerpt.element, notes.map((note) => h('p', { class: 'how' }, `Note: ${note}.`))];
+    const steps = [
+      controls,
+      model.rounds > 0 ? h('p', { class: 'how' }, how) : undefined,
+      this.#byzantine?.element,
+      this.#valence?.element,
+      h('section', { 'aria-label': 'This round', tabindex: 0 }, this.#table.element),
+      this.#table.legend,
+    ];
     return h(
       'main',
       {},
       preface.map((it) => h('p', { class: 'preface' }, it)),
       this.#verdict,
-      model.rounds > 0 ? [board, controls, h('p', { class: 'how' }, how)] : controls,
-      this.#byzantine?.element,
-      this.#valence?.element,
-      h('section', { 'aria-label': 'This round', tabindex: 0 }, this.#table.element),
-      this.#table.legend,
+      model.rounds > 0 ? board : undefined,
+      recording?.trace.length === 0 ? h('p', { class: 'how' }, NOT_TRACED) : steps,
       h('label', { class: 'row' }, 'Execution', this.#notation),
       h('p', { class: 'how' }, 'To reproduce this execution, share the URL or run ', this.#command),
     );
@@ -210,7 +222,8 @@ export class AlgorithmPage {
     const sent = shown.sent.filter((it) => it.round < crashRound(execution, it.to));
     const messages = (this.#byzantine?.changeable() ?? sent).map(handleOf);
     const handles = this.#runner ? [...inputs, ...messages] : [];
-    if (model.rounds > 0)
+    if (!fitsOnBoard(model)) this.#excerpt.show(shown.diagram, 'Space-time diagram');
+    else if (model.rounds > 0)
       this.#board.show({
         ...runBoard(model, execution, shown),
         handles,
@@ -218,7 +231,8 @@ export class AlgorithmPage {
         names: this.#names,
       });
     this.#round.textContent = round === 0 ? 'Initial state' : `Round ${round} of ${model.rounds}`;
-    this.#table.show(execution, shown.trace[round] ?? { round, steps: [] });
+    const processes = shown.diagram.rows.map(({ process }) => process);
+    this.#table.show(execution, shown.trace[round] ?? { round, steps: [] }, processes);
   }
 
   #step(by: number): void {

@@ -48,9 +48,9 @@ export class RoundTable {
     this.legend.hidden = true;
   }
 
-  show(run: Execution, { round, steps }: TracedRound): void {
+  show(run: Execution, { round, steps }: TracedRound, processes: readonly number[]): void {
     const focused = document.activeElement?.id;
-    const rows = run.inputs.map((_, p) => {
+    const rows = processes.map((p) => {
       const step = steps.find(({ process }) => process === p);
       const { sends = [], receives = [], state, decides, marks } = step ?? {};
       const crash = crashRound(run, p);

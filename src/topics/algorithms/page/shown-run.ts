@@ -10,7 +10,9 @@ import type { TracedRound } from '../engine/runtime/simulator/trace.js';
 import { propertyNames, violatedName } from '../report/refute/judgement.js';
 import { runDiagram } from '../report/refute/marked-picture.js';
 import { shownTrace } from '../report/refute/shown-trace.js';
+import { excerptOf } from './excerpt.js';
 import type { MessageLabels, MessageTable } from './messages.js';
+import { fitsOnBoard } from './place.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
 export interface ShownRun {
@@ -21,11 +23,11 @@ export interface ShownRun {
   /** The verdict, followed by its causes. */
   readonly sentences: readonly string[];
   readonly decisions: readonly string[];
-  /** The diagram of the run's figure, with all its rounds and messages. */
+  /** The diagram of the run's figure, with everything that fits on a board, or an excerpt. */
   readonly diagram: Diagram;
   /** Its marks show what led to the violation. It ends early if the algorithm throws. */
   readonly trace: readonly TracedRound[];
-  /** The messages that are sent, including lost ones. */
+  /** The messages that are sent, including lost ones. An excerpt has none. */
   readonly sent: readonly SentMessage[];
   /** If Byzantine messages can be edited: the message to each receiver if it is not forged. */
   readonly honest?: MessageTable<readonly (string | undefined)[]>;
@@ -47,6 +49,8 @@ export function shownRun(
   const broken = found.map(
     (it) => `Violates ${violatedName(it.violation, problem)}: ${violationClause(it, names)}.`,
   );
+  const isComplete = fitsOnBoard(replayed.model);
+  const drawn = { ...replayed, violation: violations[0] };
   return {
     name: replayed.algorithm,
     coin: replayed.coin,
@@ -55,9 +59,9 @@ export function shownRun(
       ? [...broken, ...causePhrases.map((it) => phraseText(it, names))]
       : [`This execution satisfies ${propertyNames(problem)}.`],
     decisions: outcome.decisions.map((it) => decisionText(it?.value, names, '–')),
-    diagram: runDiagram({ ...replayed, violation: violations[0] }, names),
+    diagram: isComplete ? runDiagram(drawn, { isComplete, names }) : excerptOf(drawn, names),
     trace: shownTrace(withMarks(detailed, replayed.trace), names),
-    sent,
+    sent: isComplete ? sent : [],
   };
 }
 

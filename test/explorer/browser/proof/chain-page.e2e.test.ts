@@ -336,16 +336,12 @@ describe('the page of a chain that the user wrote', () => {
 });
 
 describe('the page of an algorithm', () => {
-  test('leads to the link where the decision changes, and to the counterexample', async () => {
+  test('leads to the link where the decision changes', async () => {
     const visit = await chromium.explore('--algorithm floodset -n 4 -f 2 -r 2');
     await visit.click('Tipping point');
     expect(await visit.title()).toBe('Link 126');
     // Four inputs and two decisions in each execution.
     expect(await visit.count('.pair rect:is(.sv-value, .sv-one)')).toBe(12);
-    await visit.choose('Counterexample');
-    expect(await visit.text('.counterexample .fault')).toMatch(
-      /decides 0 and .* decides 1, and both are correct/,
-    );
     expect(await visit.count('.samples span')).toBeGreaterThan(100);
     expect(await visit.violations()).toEqual([]);
   });

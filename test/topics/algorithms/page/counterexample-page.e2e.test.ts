@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedChromium, type Visit } from '../../../explorer/browser/chromium.js';
@@ -119,6 +119,23 @@ test('the page for a correct Python algorithm says that it is proven', async (co
   const visit = await chromium.visit(chromium.save(stdout));
   await visit.sees('Proven: every execution satisfies');
 });
+
+test.each(['floodset -n 12 -f 2 -r 2', 'hasty-floodset -n 12 -f 2', 'floodset -n 120 -f 2 -r 2'])(
+  'the page of refute %s opens on the counterexample, and draws the processes that it names',
+  async (options) => {
+    const file = `${folder}/large.html`;
+    const { stdout, exit } = await sameview(`refute ${options} -o ${file}`);
+    expect(exit).toBe(1);
+    const visit = await chromium.visit(chromium.save(readFileSync(file, 'utf8')));
+    await visit.page.locator('.drawing svg').first().waitFor();
+
+    const caption = await visit.text('.outcome');
+    expect(caption).toContain(/agreement: p\d+ decides.*/.exec(stdout)?.[0]);
+    const drawn = await visit.page.locator('.drawing text').allTextContents();
+    expect(drawn).toEqual(expect.arrayContaining(caption.match(/p\d+/g) ?? []));
+    expect(await visit.violations()).toEqual([]);
+  },
+);
 
 /** Whether the last marked message is fully on the screen, and not under a pinned column. */
 function isLastMarkInView({ page }: Visit): Promise<boolean> {

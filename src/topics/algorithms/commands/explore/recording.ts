@@ -3,7 +3,12 @@ import type { Execution } from '../../../../kernel/model/execution.js';
 import type { Names } from '../../../../support/text/names.js';
 import { replayIsolated } from '../../isolation/isolate.js';
 import { type ShownRun, shownRun } from '../../page/shown-run.js';
-import { type LimitOptions, type SettingOptions, settingFrom } from '../options.js';
+import {
+  type LimitOptions,
+  MAX_TRACED_PROCESSES,
+  type SettingOptions,
+  settingFrom,
+} from '../options.js';
 import { algorithmError, performIsolated } from '../run-search.js';
 
 /**
@@ -22,7 +27,7 @@ export async function record(
     ...settingFrom(options),
     execution,
     explain: true,
-    isTraced: true,
+    isTraced: execution.inputs.length <= MAX_TRACED_PROCESSES,
   };
   // The search has already shown what the algorithm prints.
   const log = (): void => undefined;

@@ -28,6 +28,8 @@ export interface MarkedOutcome {
 export interface FigureStyle extends Omit<OutcomeDetails, 'trace' | 'run'> {
   /** Whether to show the content of all messages, and the states. */
   readonly isDetailed?: boolean | undefined;
+  /** Selects the messages to draw. By default, all are drawn. */
+  readonly isKept?: (message: Message) => boolean;
 }
 
 /** The legend for the frame around a wrong decision. The title already names the property. */
@@ -53,7 +55,7 @@ export function markedPicture(drawn: MarkedOutcome, options: FigureStyle = {}): 
   const violation = marks ? drawn.violation : undefined;
   const shown = drawn.trace && shownTrace(drawn.trace, names);
   const path = new CausalPath(violation && shown);
-  const run = path.labelled(sentRun(outcome.execution, model.rounds, drawn.sent));
+  const run = path.labelled(sentRun(outcome.execution, model.rounds, drawn.sent, options.isKept));
   const trace = isDetailed ? shown : undefined;
   const plain = outcomePicture(outcome, model, { ...options, run, trace });
   const onPath = run.messages.filter((it) => !it.lost && path.has(it));
@@ -65,9 +67,9 @@ export function markedPicture(drawn: MarkedOutcome, options: FigureStyle = {}): 
   return { ...picture, cells: [{ ...cell, diagram }] };
 }
 
-/** The same diagram for a page, which scrolls and so leaves nothing out. */
-export function runDiagram(drawn: MarkedOutcome, names?: Names): Diagram {
-  return markedPicture(drawn, { isComplete: true, names }).cells[0]!.diagram;
+/** The same diagram without a title or a caption, for a page. */
+export function runDiagram(drawn: MarkedOutcome, style: FigureStyle): Diagram {
+  return markedPicture(drawn, style).cells[0]!.diagram;
 }
 
 /** The parts of an execution that its trace marks. */

@@ -1,7 +1,7 @@
 import type { Picture } from '../../../../draw/model/picture.js';
 import type { Execution } from '../../../../kernel/model/execution.js';
 import type { Event, Message, Run } from '../../../../model/events/run.js';
-import { unfold } from '../../../../model/events/unfold.js';
+import { unfoldOnly } from '../../../../model/events/unfold.js';
 import type { SentMessage } from '../../../../model/failures/delivery.js';
 
 /** With more processes or longer text, Byzantine messages are drawn without their content. */
@@ -17,8 +17,9 @@ export function sentRun(
   execution: Execution,
   rounds: number,
   sent: readonly SentMessage[] | undefined,
+  isKept: (message: Message) => boolean = () => true,
 ): Run {
-  const run = unfold(execution, rounds);
+  const run = unfoldOnly(execution, rounds, isKept);
   if (sent === undefined) return run;
   const keyOf = ({ from, to, round }: Partial<SentMessage>) => `${from} ${to} ${round}`;
   const texts = new Map(sent.map((it) => [keyOf(it), it.text]));
