@@ -410,6 +410,19 @@ export function quotedExecution(execution: Execution, first = 0): string {
 
 /** Like `briefExecution`, in the reader's names. */
 export function truncatedNotation(execution: Execution, names: Names): string {
-  const text = formatNamed(execution, names, MAX_LENGTH / MIN_WORD_LENGTH);
+  return truncated(formatNamed(execution, names, MAX_LENGTH / MIN_WORD_LENGTH));
+}
+
+/** A verdict abbreviates counts and equal inputs that have more digits than this. */
+export const VERDICT_DIGITS = 20;
+
+/** Like `briefExecution`, but writes many equal inputs as `all-0` or `all-1`. */
+export function verdictExecution(execution: Execution, first = 0): string {
+  const text = formatNamed(execution, { first }, MAX_LENGTH / MIN_WORD_LENGTH);
+  const isLong = execution.inputs.length > VERDICT_DIGITS;
+  return truncated(isLong ? text.replace(/^(\d)\1+(?= |$)/, 'all-$1') : text);
+}
+
+function truncated(text: string): string {
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }

@@ -6,7 +6,7 @@ import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { failureFields, failuresName } from '../../model/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../model/failures/bounds.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
-import { briefExecution } from '../../model/notation/notation.js';
+import { briefExecution, VERDICT_DIGITS, verdictExecution } from '../../model/notation/notation.js';
 import {
   deadlineClause,
   deadlineText,
@@ -30,7 +30,7 @@ import { claimOf, provesBoundUnder } from '../../proof/requirements/requirements
 import { whyNoProof } from '../../similarity/generate/provable.js';
 import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { capitalize } from '../../support/text/capitalize.js';
-import { count } from '../../support/text/count.js';
+import { abbreviated, count } from '../../support/text/count.js';
 import { exactNumber } from '../../support/text/json.js';
 import { DEFAULT_NAMES, valueName } from '../../support/text/names.js';
 
@@ -58,26 +58,39 @@ function lastOf({ file }: StatementsSummary): string {
   return instances > 1 ? "The last one's first instance" : 'The last one';
 }
 
-/** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */
+/** The ends and the length of a chain, as its verdict writes them. */
+type ChainWords = { readonly from: string; readonly to: string; readonly length: string };
+
+/**
+ * The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. Long
+ * counts and inputs are abbreviated, unless `isWhole` is set.
+ */
 export function conclusion(
   proven: ProvenChain,
-  { first = 0 } = {},
+  { first = 0, isWhole = false } = {},
 ): readonly [result: string, meaning: string] {
-  if (!proven.required || provesBound(proven)) return conclusionOnBound(proven, first);
+  const format = isWhole ? briefExecution : verdictExecution;
+  const [from, to] = [format(proven.start, first), format(proven.end, first)];
+  const length = lengthText(proven, isWhole);
+  if (!proven.required || provesBound(proven))
+    return conclusionOnBound(proven, { from, to, length }, first);
 
-  const [from, to] = [proven.start, proven.end].map((end) => briefExecution(end, first));
   return [
-    `a valid chain of ${lengthText(proven)} from ${from} to ${to}.`,
+    `a valid chain of ${length} from ${from} to ${to}.`,
     `The chain has the required ${proven.required}.`,
   ];
 }
 
 /** Says that a chain proves the bound, or else what it lacks. */
-function conclusionOnBound(proven: ProvenChain, first: number): readonly [string, string] {
-  const { model, links, start, end, shard } = proven;
-  const [from, to] = [start, end].map((it) => briefExecution(it, first));
+function conclusionOnBound(
+  proven: ProvenChain,
+  words: ChainWords,
+  first: number,
+): readonly [string, string] {
+  const { model, links, shard } = proven;
+  const { from, to } = words;
   if (proven.statements?.hasArbitraryEnds && !needsStandardValidity(proven)) {
-    const last = `${lastOf(proven.statements)} gives ${lengthText(proven)} from ${from} to ${to}.`;
+    const last = `${lastOf(proven.statements)} gives ${words.length} from ${from} to ${to}.`;
     return [
       `${proven.statements.summary}, but together they do not prove the lower bound.`,
       noProofSentence(model) ?? (BigInt(links) === 0n ? 'They do not form a chain.' : last),
@@ -85,7 +98,7 @@ function conclusionOnBound(proven: ProvenChain, first: number): readonly [string
   }
   if (BigInt(links) === 0n)
     return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];
-  const length = `${'cases' in proven ? 'a proof that expands to ' : ''}${lengthText(proven)}`;
+  const length = `${'cases' in proven ? 'a proof that expands to ' : ''}${words.length}`;
   const merged =
     'results' in proven ? `, merged from ${count(proven.results, 'trusted result')}` : '';
   const ends = `from ${from} to ${to}${merged}`;
@@ -192,8 +205,10 @@ export function validityRemarks({ model, start, end, shard }: ChainEnds, first =
   return name ? [`These ends would ${also}be enough for another problem, --problem ${name}.`] : [];
 }
 
-function lengthText(proven: ProvenChain): string {
+function lengthText(proven: ProvenChain, isWhole: boolean): string {
   const digits = proven.links.toString().length;
+  if (digits > VERDICT_DIGITS && !isWhole)
+    return `${abbreviated(BigInt(proven.links), VERDICT_DIGITS)} links`;
   const size = 'cases' in proven && digits > 12 ? ` (${digits} digits)` : '';
   return count(proven.links, 'link') + size;
 }

@@ -1,4 +1,4 @@
-import { briefExecution, formatExecution } from '../../model/notation/notation.js';
+import { formatExecution, verdictExecution } from '../../model/notation/notation.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { Hints } from '../../proof/faults/explain-fault.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
@@ -94,7 +94,7 @@ export function sketchConclusion(
   noun: TextNoun = 'file',
 ): readonly [result: string, ...meaning: string[]] {
   const { model, first, links, start, end } = sketch;
-  const [from, to] = [start, end].map((it) => briefExecution(it, first));
+  const [from, to] = [start, end].map((it) => verdictExecution(it, first));
   const gaps = count(writtenGaps(sketch).length, 'gap');
   const hasEnds = areOppositeEnds(model, start, end);
   const reason = lastingReason(verdict.ofWholeBound);

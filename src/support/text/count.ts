@@ -25,10 +25,10 @@ export function grouped(number: bigint | number): string {
   return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** Like `grouped`, but uses scientific notation for numbers with more than 30 digits. */
-export function abbreviated(number: bigint): string {
+/** Like `grouped`, but uses scientific notation for numbers with more than `maxDigits`. */
+export function abbreviated(number: bigint, maxDigits = 30): string {
   const digits = String(number);
-  if (digits.length <= 30) return grouped(number);
+  if (digits.length <= maxDigits) return grouped(number);
   return `${digits[0]}.${digits.slice(1, 3)} · 10^${digits.length - 1}`;
 }
 

@@ -71,3 +71,21 @@ slowTest.each<Model>([
     });
   },
 );
+
+test.each([
+  ['check -n 20 -f 1', `780 links from ${'0'.repeat(20)} to ${'1'.repeat(20)} `],
+  ['check -n 21 -f 1', '861 links from all-0 to all-1 '],
+  ['check -n 100 -f 98', '4.38 · 10^191 links from all-0 to all-1 '],
+  ['check α^0≈α^1 -n 21 -f 1', `from all-0 to 1${'0'.repeat(20)}`],
+])('"%s" abbreviates only counts and equal inputs of more than 20 digits', async (line, words) => {
+  expect((await sameview(line)).stdout).toContain(words);
+});
+
+test('JSON keeps long counts and inputs whole, also in its conclusion', async () => {
+  const { links, start, conclusion } = JSON.parse(
+    (await sameview('check -n 100 -f 98 --json')).stdout,
+  );
+
+  expect([links.length, start]).toEqual([192, '0'.repeat(100)]);
+  expect(conclusion).toContain(`${links} links (192 digits) from ${start} to`);
+});
