@@ -12,9 +12,17 @@ skip() { echo "Skipped: $*" | tee -a "$scratch/skipped"; }
 
 has_run() { grep -q " $1$" "$scratch/times"; }
 
+# Sets cpu to the CPU seconds of the programs that this shell has waited for. It cannot print them,
+# because a command substitution is a new shell, whose count starts at 0.
+read_cpu() {
+  local file=$scratch/cpu.$BASHPID
+  times >"$file"
+  cpu=$(awk -F '[ms ]+' 'NR == 2 { printf "%d", 60 * ($1 + $3) + $2 + $4 }' "$file")
+}
+
 # sections NAME…: runs those that have not run yet, so a section can name the ones that it needs.
 sections() {
-  local name start
+  local name start cpu cpu_before
   for name; do
     declare -F "run_$name" >/dev/null && continue
     echo "ci: unknown section $name; use $(compgen -A function run_ | cut -c 5- | xargs)" >&2
@@ -23,8 +31,12 @@ sections() {
   for name; do
     if has_run "$name"; then continue; fi
     start=$SECONDS
+    read_cpu
+    cpu_before=$cpu
     "run_$name"
-    printf '%5d s  %s\n' $((SECONDS - start)) "$name" >>"$scratch/times"
+    read_cpu
+    printf '%5d s  %5d s  %s\n' $((SECONDS - start)) $((cpu - cpu_before)) "$name" \
+      >>"$scratch/times"
   done
 }
 
@@ -46,9 +58,10 @@ side_by_side() {
 
 print_times() {
   [ -s "$scratch/times" ] || return 0
-  printf '\nSections that passed (some run side by side):\n'
+  printf '\nSections that passed (some run side by side):\nelapsed      CPU\n'
   cat "$scratch/times"
-  printf '%5d s  in total\n\n' "$SECONDS"
-  grep -A 10 '^Slowest files:' "$scratch/tests.log" || true
+  read_cpu
+  printf '%5d s  %5d s  in total\n\n' "$SECONDS" "$cpu"
+  sed -n '/^Slowest files:/,/^$/p' "$scratch/tests.log"
   cat "$scratch/skipped"
 }
