@@ -16,7 +16,7 @@ import { newLine, substitutedLine } from './files/checking-line.js';
 import { restoreHandedOut } from './files/handed-out.js';
 import { fileList, joiningNews, placedFiles } from './files/joining-files.js';
 import { OutputKeeper } from './files/output-keeper.js';
-import { type Move, ownerQuestion } from './files/owner-question.js';
+import { type FileMove, ownerQuestion } from './files/owner-question.js';
 import type { PlaygroundData } from './html.js';
 import { linkTo } from './link/link.js';
 import {
@@ -398,7 +398,7 @@ class Playground {
   }
 
   /** Adds files to the current document after the `moves`, and asks first if a name is taken. */
-  #join(contents: Session['files'], moves: readonly Move[] = []): void {
+  #join(contents: Session['files'], moves: readonly FileMove[] = []): void {
     const current = (): DocumentVersion =>
       moves.reduce((version, [from, to]) => withRenamed(version, from, to), this.#session);
     const session = current();

@@ -45,7 +45,7 @@ test.each(['for each round j:', 'for k in 1..f:', 'for k from rounds down to 1:'
   },
 );
 
-test('a later unreadable line is listed with its form, and prose is told to be a comment', async () => {
+test('a later unreadable line is listed with its form, or as prose that needs a #', async () => {
   const stdin = 'sameview/proof 1\nn=4 f=2\nBy induction\ntheorem:\n  drop p->q in round 1\n';
   const { stdout } = await sameview('check -', { stdin });
   expect(stdout).toContain('start it with # if it is a comment');

@@ -3,7 +3,7 @@ import { h } from '../../../explorer/browser/dom.js';
 import type { Session } from '../session.js';
 import { fileList, SUBMISSIONS } from './joining-files.js';
 
-export type Move = readonly [from: string, to: string];
+export type FileMove = readonly [from: string, to: string];
 
 /**
  * A form that asks whose the opened `files` are, because a worksheet prescribes the same names for
@@ -13,7 +13,7 @@ export type Move = readonly [from: string, to: string];
 export function ownerQuestion(
   session: Session,
   files: Session['files'],
-  onAnswer: (files: Session['files'], moves: readonly Move[]) => void,
+  onAnswer: (files: Session['files'], moves: readonly FileMove[]) => void,
 ): HTMLElement | undefined {
   const submitted = Object.keys(session.files).filter((name) => name.startsWith(SUBMISSIONS));
   const unowned = Object.keys(files).filter((name) => `${dirname(name)}/` === SUBMISSIONS);
@@ -26,7 +26,7 @@ export function ownerQuestion(
   const onsubmit = (event: Event): void => {
     event.preventDefault();
     const moves = earlier
-      .map((name): Move => [name, pathFor(earlierOwner, name)])
+      .map((name): FileMove => [name, pathFor(earlierOwner, name)])
       .filter(([, path]) => !submitted.includes(path));
     const owned = Object.entries(files).map(([name, content]) => [
       unowned.includes(name) ? pathFor(owner, name) : name,

@@ -11,8 +11,9 @@ import { usageError } from '../command-error.js';
 export function checkBinaryFile(path: string, format: string, suitable?: string): void {
   const extension = extname(path).toLowerCase();
   if (['.pdf', '.png'].includes(extension) && extension !== `.${format}`) {
+    const kind = extension.slice(1).toUpperCase();
     throw usageError(
-      `cannot write ${format} format to the ${extension.slice(1).toUpperCase()} file ${visible(path)}`,
+      `cannot write ${format} format to the ${kind} file ${visible(path)}`,
       suitable ? `use the extension ${suitable}` : 'use another extension',
     );
   }

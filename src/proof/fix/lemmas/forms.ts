@@ -225,7 +225,8 @@ export function formsHint(draft: LemmaDraft, row: Line): string | undefined {
   const grammar = draft.spelled(
     nearest.template.replace(/[A-Z]/g, (part) => GRAMMAR[part as Part]),
   );
-  return `a line of the form "${grammar}" ${nearest.purpose} (see docs/statements.md in the manual)`;
+  const reference = 'see docs/statements.md in the manual';
+  return `a line of the form "${grammar}" ${nearest.purpose} (${reference})`;
 }
 
 /**

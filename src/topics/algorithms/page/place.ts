@@ -11,11 +11,6 @@ import type { Demands } from '../algorithm/property.js';
 import type { TranslatedModule } from '../isolation/load/module-graph.js';
 import type { ShownRun } from './shown-run.js';
 
-/** Whether a model's board is readable and clickable. If not, the page shows a recorded excerpt. */
-export function fitsOnBoard({ n, rounds }: Model): boolean {
-  return n <= 10 && rounds <= 60;
-}
-
 /** The data embedded in an algorithm's page, with the code to run or a recording. */
 export interface AlgorithmSubject {
   /** The algorithm as named on the command line, and the export that this name selects. */

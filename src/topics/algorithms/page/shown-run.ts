@@ -10,9 +10,9 @@ import type { TracedRound } from '../engine/runtime/simulator/trace.js';
 import { propertyNames, violatedName } from '../report/refute/judgement.js';
 import { runDiagram } from '../report/refute/marked-picture.js';
 import { shownTrace } from '../report/refute/shown-trace.js';
+import { fitsOnBoard } from './board-size.js';
 import { excerptOf } from './excerpt.js';
 import type { MessageLabels, MessageTable } from './messages.js';
-import { fitsOnBoard } from './place.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
 export interface ShownRun {

@@ -236,7 +236,8 @@ function figureText({ figure, scale }: ScaledFigure, index: number): string {
   const picture = tikz(forCopier(figure), { scale, theme: 'mono', within: '\\linewidth' });
   const fit = fitted(figure, scale, { width: Infinity, height: undefined, scale });
   const warning = shrinkWarning(fit, '\\linewidth', 'Put these questions in one wide column');
-  return `\\par${index === 0 ? '\\nopagebreak' : ''}\\medskip${centred(picture + warning)}\\smallskip`;
+  const start = index === 0 ? '\\par\\nopagebreak' : '\\par';
+  return `${start}\\medskip${centred(picture + warning)}\\smallskip`;
 }
 
 /** A table shrinks if it is wider than the line, as it may be in a large font. */

@@ -1,6 +1,6 @@
 import { bisect } from '../../../../support/collections/bisect.js';
 import { itemAt } from '../../../../support/collections/item-at.js';
-import type { TimedEvent } from './run-of-spans.js';
+import type { TimedEvent } from './timed-event.js';
 
 const MILLISECOND = 1_000_000n;
 
