@@ -62,7 +62,9 @@ test('an edit that only gets further is not offered', async () => {
   const draft = PROOF.with(9, '    silence(p) from round k+2')
     .with(17, '    p proposes 0')
     .with(18, '    undo silence(p) from round 2');
-  expect(await wordsOf(draft)).not.toContain('did you mean');
+  const words = await wordsOf(draft);
+  expect(words).toContain('rejected');
+  expect(words).not.toContain('did you mean');
 });
 
 test('an edit is offered if a second one completes the proof', async () => {
