@@ -1,4 +1,8 @@
-import { formatExecution, verdictExecution } from '../../model/notation/notation.js';
+import {
+  briefExecution,
+  formatExecution,
+  verdictExecution,
+} from '../../model/notation/notation.js';
 import type { StatementsSummary } from '../../proof/check/checked-chain.js';
 import type { Hints } from '../../proof/faults/explain-fault.js';
 import { areOppositeEnds } from '../../proof/requirements/backwards-proof.js';
@@ -42,12 +46,13 @@ export function describeSketch(
   { statements, why, hints = 'few', noun = 'file', inductionPointer }: SketchWording = {},
 ): ProofDescription {
   const { model, links, start, end, gaps } = sketch;
-  const [result, ...meaning] = [
-    ...sketchConclusion(sketch, verdict, noun),
+  const remarks = [
     ...breakOffSentence(statements, hints),
     ...(why ? readingLines(statements) : []),
   ];
-  const conclusion = [result, ...meaning].join(' ');
+  const [result, ...meaning] = [...sketchConclusion(sketch, verdict, { noun }), ...remarks];
+  const whole = sketchConclusion(sketch, verdict, { noun, isWhole: true });
+  const conclusion = [...whole, ...remarks].join(' ');
   const remedies = inductionPointer
     ? `${inductionPointer}.\nOr run "sameview expand" on the ${noun} to write out every link.`
     : `Run "sameview expand" on the ${noun} to write out every link.`;
@@ -91,10 +96,11 @@ export function gapsText(sketch: Sketch, style: Style): string {
 export function sketchConclusion(
   sketch: Sketch,
   verdict: FinalVerdict,
-  noun: TextNoun = 'file',
+  { noun = 'file', isWhole = false }: { noun?: TextNoun; isWhole?: boolean } = {},
 ): readonly [result: string, ...meaning: string[]] {
   const { model, first, links, start, end } = sketch;
-  const [from, to] = [start, end].map((it) => verdictExecution(it, first));
+  const format = isWhole ? briefExecution : verdictExecution;
+  const [from, to] = [start, end].map((it) => format(it, first));
   const gaps = count(writtenGaps(sketch).length, 'gap');
   const hasEnds = areOppositeEnds(model, start, end);
   const reason = lastingReason(verdict.ofWholeBound);

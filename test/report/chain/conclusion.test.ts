@@ -89,3 +89,9 @@ test('JSON keeps long counts and inputs whole, also in its conclusion', async ()
   expect([links.length, start]).toEqual([192, '0'.repeat(100)]);
   expect(conclusion).toContain(`${links} links (192 digits) from ${start} to`);
 });
+
+test("JSON keeps the ends of a sketch whole in the sketch's conclusion", async () => {
+  const { conclusion } = JSON.parse((await sameview('check α^0≈α^21 -n 21 -f 1 --json')).stdout);
+
+  expect(conclusion).toContain(`from ${'0'.repeat(21)} to ${'1'.repeat(21)}`);
+});
