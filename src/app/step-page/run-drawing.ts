@@ -70,7 +70,7 @@ export class RunDrawing {
     const top = element.getBoundingClientRect().top + element.clientTop;
     element.scrollTop += scrollDistance({ top, height: element.clientHeight }, panel);
 
-    // A tall slot table pushes the frame out of its pane, and behind the position bar.
+    // A tall slot table pushes the frame out of its pane, where the position bar covers it.
     const pane = element.closest('main');
     const hidden = top + element.clientHeight - (pane?.getBoundingClientRect().bottom ?? 0);
     if (hidden > 0) pane?.scrollBy(0, hidden);

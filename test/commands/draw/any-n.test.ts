@@ -43,7 +43,7 @@ describe('which figure is drawn', () => {
     expect((await sameview('draw alpha^i -n any')).stdout).toMatch(/^p_\{n-1\} /m);
   });
 
-  test('a proof that is redirected to standard input is not passed over', async () => {
+  test('a proof that is redirected to standard input is not skipped', async () => {
     const world = { stdin: CHAIN, peekStdin: () => [Buffer.from(CHAIN)] };
     expect((await sameview('draw -n any', world)).stderr).toContain('needs a number of processes');
   });
