@@ -49,7 +49,7 @@ export function nodesIn(root: object): readonly AnyNode[] {
   return [root as AnyNode, ...childrenOf(root).flatMap(nodesIn)];
 }
 
-/** The nodes directly below a node. */
+/** The nodes directly below a node, or those in a list. */
 export function childrenOf(node: object): readonly AnyNode[] {
   return Object.values(node)
     .flat()
@@ -59,4 +59,14 @@ export function childrenOf(node: object): readonly AnyNode[] {
 /** Whether an identifier with a matching name occurs anywhere in the node. */
 export function mentions(node: object, name: RegExp): boolean {
   return nodesIn(node).some((it) => it.type === 'Identifier' && name.test(it.name));
+}
+
+export function isNamed(node: AnyNode | null | undefined, name: unknown): boolean {
+  return node?.type === 'Identifier' && node.name === name;
+}
+
+/** The name of a field, unless it is only known at run time. */
+export function keyName(key: AnyNode, isComputed: boolean): string | undefined {
+  if (key.type === 'Literal') return String(key.value);
+  return key.type === 'Identifier' && !isComputed ? key.name : undefined;
 }

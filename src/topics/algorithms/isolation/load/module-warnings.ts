@@ -1,7 +1,12 @@
 import type { AnyNode } from 'acorn';
 import { once } from '../../../../support/collections/lazy.js';
 import { type Algorithm, FUNCTIONS } from '../../algorithm/algorithm.js';
-import { nodesIn, sourceOfFunction, syntaxOf } from '../../engine/runtime/function-syntax.js';
+import {
+  keyName,
+  nodesIn,
+  sourceOfFunction,
+  syntaxOf,
+} from '../../engine/runtime/function-syntax.js';
 import { takesCoinUnasked } from '../../engine/runtime/takes-coin.js';
 import type { CodeWarning, TestedCode } from '../../engine/runtime/tested-code.js';
 import {
@@ -13,7 +18,7 @@ import {
 } from './code-warnings.js';
 import { isComplete, levelsOf, resemblesAlgorithm } from './exports.js';
 import type { Exports } from './modules.js';
-import { keyName, type Read, readsIn } from './setting-reads.js';
+import { type Read, readsIn } from './setting-reads.js';
 import type { SourceNames } from './source-names.js';
 
 /** What the text of the user's files shows, in addition to the exported values. */

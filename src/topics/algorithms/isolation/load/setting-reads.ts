@@ -1,4 +1,5 @@
 import type { AnyNode } from 'acorn';
+import { childrenOf, isNamed, keyName } from '../../engine/runtime/function-syntax.js';
 
 /** A place where code reads a variable of its module, or a field. */
 export interface Read {
@@ -78,12 +79,8 @@ function readChildren(node: AnyNode): readonly AnyNode[] {
       // This is how `export` is translated.
       return isNamed(node.callee, '__export') ? [] : [node.callee, ...node.arguments];
     default:
-      return childrenOf(Object.values(node).flat());
+      return childrenOf(node);
   }
-}
-
-function childrenOf(values: readonly unknown[]): readonly AnyNode[] {
-  return values.filter((value): value is AnyNode => typeof Object(value).type === 'string');
 }
 
 /** Whether this is `module.exports`, or a field of it or of `exports`. */
@@ -103,7 +100,7 @@ function withoutExportedNames(exported: AnyNode): readonly AnyNode[] {
 function declaredBy(node: AnyNode): readonly string[] {
   if (node.type === 'Program') return [];
   if ('params' in node) return node.params.flatMap(variablesIn);
-  return childrenOf(Object.values(node).flat())
+  return childrenOf(node)
     .flatMap((child) => (child.type === 'VariableDeclaration' ? child.declarations : []))
     .flatMap(({ id }) => variablesIn(id));
 }
@@ -112,20 +109,10 @@ function variablesIn(pattern: AnyNode): readonly string[] {
   if (pattern.type === 'Identifier') return [pattern.name];
   if (pattern.type === 'AssignmentPattern') return variablesIn(pattern.left);
   if (pattern.type === 'Property') return variablesIn(pattern.value);
-  return childrenOf(Object.values(pattern).flat()).flatMap(variablesIn);
+  return childrenOf(pattern).flatMap(variablesIn);
 }
 
 function keysOf(pattern: AnyNode): readonly string[] {
   const parts = pattern.type === 'ObjectPattern' ? pattern.properties : [];
   return parts.flatMap((part) => ('key' in part ? (keyName(part.key, part.computed) ?? []) : []));
-}
-
-/** The name of a field, unless it is only known at run time. */
-export function keyName(key: AnyNode, isComputed: boolean): string | undefined {
-  if (key.type === 'Literal') return String(key.value);
-  return key.type === 'Identifier' && !isComputed ? key.name : undefined;
-}
-
-function isNamed(node: AnyNode, name: string): boolean {
-  return node.type === 'Identifier' && node.name === name;
 }

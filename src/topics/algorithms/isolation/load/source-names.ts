@@ -1,6 +1,7 @@
-import { createRequire } from 'node:module';
 import type { AnyNode, Program } from 'acorn';
 import { FUNCTIONS } from '../../algorithm/algorithm.js';
+import { childrenOf } from '../../engine/runtime/function-syntax.js';
+import { parseModule } from './parse-module.js';
 
 /** What the text of a module says about its names, whether or not it exports them. */
 export interface SourceNames {
@@ -15,8 +16,7 @@ export interface SourceNames {
 
 /** Scans a module that has been translated to CommonJS. */
 export function sourceNames(code: string): SourceNames {
-  const { parse }: typeof import('acorn') = createRequire(import.meta.url)('acorn');
-  const program = parse(code, { ecmaVersion: 'latest', sourceType: 'commonjs' });
+  const program = parseModule(code);
 
   const read = new Set<string>();
   const pending: AnyNode[] = [program];
@@ -42,9 +42,7 @@ function flagName(declaration: AnyNode): string | undefined {
 
 /** The children of a node, without the names that it only defines, assigns or exports. */
 function evaluatedChildren(node: AnyNode): readonly AnyNode[] {
-  const children = Object.values(node)
-    .flat()
-    .filter((child): child is AnyNode => typeof child?.type === 'string');
+  const children = childrenOf(node);
   // `const { early } = settings` reads a field.
   if (node.type === 'ObjectPattern')
     return node.properties.flatMap((part) => ('key' in part ? [part.key, part.value] : []));

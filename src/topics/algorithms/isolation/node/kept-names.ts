@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn';
-import { nodesIn } from '../../engine/runtime/function-syntax.js';
+import { isNamed, nodesIn } from '../../engine/runtime/function-syntax.js';
 import { parseModule } from '../load/parse-module.js';
 
 interface Span {
@@ -28,14 +28,14 @@ function needlessSpans(node: AnyNode): readonly Span[] {
   switch (node.type) {
     case 'ExpressionStatement': {
       const naming = namingIn(node.expression);
-      return naming && isCalled(naming.value, naming.name) ? [node] : [];
+      return naming && isNamed(naming.value, naming.name) ? [node] : [];
     }
     case 'ClassDeclaration':
     case 'ClassExpression':
       return node.body.body.filter((member) => {
         const [first] = member.type === 'StaticBlock' ? member.body : [];
         const naming = first?.type === 'ExpressionStatement' && namingIn(first.expression);
-        return naming && isCalled(node.id, naming.name);
+        return naming && isNamed(node.id, naming.name);
       });
     case 'VariableDeclarator':
       return needlessWrapper(node.id, node.init);
@@ -50,7 +50,7 @@ function needlessSpans(node: AnyNode): readonly Span[] {
 /** The call around a function that gets the same name from the variable or field that holds it. */
 function needlessWrapper(holder: AnyNode, call: AnyNode | null | undefined): readonly Span[] {
   const naming = call && namingIn(call);
-  if (!naming || !isCalled(holder, naming.name)) return [];
+  if (!naming || !isNamed(holder, naming.name)) return [];
   return [
     { start: call.start, end: naming.value.start },
     { start: naming.value.end, end: call.end },
@@ -58,11 +58,7 @@ function needlessWrapper(holder: AnyNode, call: AnyNode | null | undefined): rea
 }
 
 function namingIn(node: AnyNode): { readonly value: AnyNode; readonly name: unknown } | undefined {
-  if (node.type !== 'CallExpression' || !isCalled(node.callee, '__name')) return undefined;
+  if (node.type !== 'CallExpression' || !isNamed(node.callee, '__name')) return undefined;
   const [value, name] = node.arguments;
   return value && name?.type === 'Literal' ? { value, name: name.value } : undefined;
-}
-
-function isCalled(node: AnyNode | null | undefined, name: unknown): boolean {
-  return node?.type === 'Identifier' && node.name === name;
 }

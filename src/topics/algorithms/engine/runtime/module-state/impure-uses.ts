@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn';
-import { nodesIn, parseFunction } from '../function-syntax.js';
+import { isNamed, keyName, nodesIn, parseFunction } from '../function-syntax.js';
 
 /** Whether a value is `Math` or `Date`, which have both pure and impure members. */
 export function isPartlyPure(value: unknown): value is Math | DateConstructor {
@@ -19,8 +19,8 @@ export function impureUses(
   const name = object === Math ? 'Math' : 'Date';
   const isVariable = (node: AnyNode): boolean =>
     node.type === 'MemberExpression'
-      ? keyOf(node.property, node.computed) === variable
-      : node.type === 'Identifier' && node.name === variable;
+      ? keyName(node.property, node.computed) === variable
+      : isNamed(node, variable);
   return nodesIn(parseFunction(source))
     .flatMap((parent) =>
       operandsOf(parent)
@@ -41,11 +41,11 @@ const OTHER: Use = { kind: 'other' };
 function usesBy(parent: AnyNode, operand: AnyNode): readonly Use[] {
   switch (parent.type) {
     case 'MemberExpression':
-      return [memberUse(parent.object === operand && keyOf(parent.property, parent.computed))];
+      return [memberUse(parent.object === operand && keyName(parent.property, parent.computed))];
     case 'VariableDeclarator':
       if (parent.id.type !== 'ObjectPattern') return [OTHER];
       return parent.id.properties.map((it) =>
-        memberUse(it.type === 'Property' && keyOf(it.key, it.computed)),
+        memberUse(it.type === 'Property' && keyName(it.key, it.computed)),
       );
     case 'NewExpression': {
       if (parent.callee !== operand) return [OTHER];
@@ -75,10 +75,4 @@ function operandsOf(node: AnyNode): readonly AnyNode[] {
     .filter(([field]) => !(hasName && (field === 'key' || field === 'property')))
     .flatMap(([, child]) => child)
     .filter((it): it is AnyNode => typeof it?.type === 'string');
-}
-
-/** The name of a property, unless it is computed at run time. */
-function keyOf(key: AnyNode, isComputed: boolean): string | undefined {
-  if (key.type === 'Literal') return String(key.value);
-  return key.type === 'Identifier' && !isComputed ? key.name : undefined;
 }
