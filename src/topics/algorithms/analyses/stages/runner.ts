@@ -1,7 +1,12 @@
 import type { Work } from '../../../../support/work.js';
 import type { AlgorithmFault } from '../../algorithm/fault.js';
 import type { Outcome } from '../../algorithm/outcome.js';
-import { CONSENSUS, type Counterexample, counterexample } from '../../algorithm/property.js';
+import {
+  CONSENSUS,
+  type Counterexample,
+  counterexample,
+  withStandardProperties,
+} from '../../algorithm/property.js';
 import type { RunSetting } from '../../algorithm/setting.js';
 import { sampledExecutions } from '../../engine/adversary/adversaries.js';
 import { requireSignatures } from '../../engine/adversary/byzantine/require-signatures.js';
@@ -202,14 +207,6 @@ function* comparedWithPlainRuns(
     return { ...violated(violation.counterexample, outcomes.length + 1, because), hashSeed };
   }
   return { kind: 'passed', ...findings };
-}
-
-/**
- * Keeps the standard properties, which are strings. The others include invariants on states, which
- * an outcome lacks, so each execution would have to be run again.
- */
-function withStandardProperties(problem: StageSubject['problem']): StageSubject['problem'] {
-  return { ...problem, properties: problem.properties.filter((it) => typeof it === 'string') };
 }
 
 /** Confirms a counterexample in the variant of the program that has shown it, if one has. */

@@ -3,7 +3,12 @@ import { byzantineOf } from '../../../../model/failures/adversary.js';
 import { failuresOf } from '../../../../model/failures/failure-kinds.js';
 import { AlgorithmFaultError } from '../../algorithm/fault.js';
 import { type Phrase, phrase } from '../../algorithm/phrase.js';
-import { type Counterexample, counterexample, type Problem } from '../../algorithm/property.js';
+import {
+  type Counterexample,
+  counterexample,
+  type Problem,
+  withStandardProperties,
+} from '../../algorithm/property.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
 import { runWatched } from '../runtime/simulator/watched.js';
 
@@ -37,11 +42,11 @@ export function extraRoundHint(
   if (violation.property !== 'termination' || rounds > MAX_ROUNDS) return [];
   // A network could lose that round's messages too, and a program may not expect another round.
   if (!failuresOf(model).blamesProcesses || effects.program) return [];
-  const properties = problem.properties.filter((it) => typeof it === 'string');
   try {
     const longer = new Simulator(algorithm, { ...model, rounds }, recorder, effects);
     const trial = longer.observe(execution);
-    if (trial.kind === 'faulty' || counterexample(trial, { ...problem, properties })) return [];
+    if (trial.kind === 'faulty' || counterexample(trial, withStandardProperties(problem)))
+      return [];
   } catch (error) {
     if (error instanceof AlgorithmFaultError) return [];
     throw error;

@@ -2,7 +2,12 @@ import type { Execution, Value } from '../../../../kernel/model/execution.js';
 import { byzantineOf } from '../../../../model/failures/adversary.js';
 import { decidedValue, valueKey } from '../../algorithm/decided-value.js';
 import type { Decision, Outcome } from '../../algorithm/outcome.js';
-import { type Counterexample, counterexample, type Problem } from '../../algorithm/property.js';
+import {
+  type Counterexample,
+  counterexample,
+  type Problem,
+  withStandardProperties,
+} from '../../algorithm/property.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { runWatched } from '../runtime/simulator/watched.js';
@@ -62,10 +67,7 @@ export function forgottenEarly(
   { execution, violation }: Counterexample,
 ): UncountedAnswer | undefined {
   if (violation.property !== 'termination' || !violation.ignoresEarlyDecisions) return undefined;
-  const standard = {
-    ...problem,
-    properties: problem.properties.filter((it) => typeof it === 'string'),
-  };
+  const standard = withStandardProperties(problem);
   let looked = 0;
   for (const executions of [[execution], sampledExecutions(simulator, 1)])
     for (const it of executions) {

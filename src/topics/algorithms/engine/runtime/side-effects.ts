@@ -29,6 +29,12 @@ export interface SideEffects {
   readonly replays?: boolean;
 }
 
+/** The side effects of code that can reach these things, which the check does not understand. */
+export function effectsOfUnknown(unknown: readonly Assumption[]): SideEffects {
+  const unrepeatable = unknown.find(({ kind }) => kind === 'unrepeatable')?.subject;
+  return { ...(unrepeatable && { unrepeatable }), ...(unknown.length > 0 && { unknown }) };
+}
+
 /** The `sideEffects` field of a result, omitted if there is nothing to report. */
 export function reportedEffects(effects: SideEffects): { readonly sideEffects?: SideEffects } {
   return Object.keys(effects).length === 0 ? {} : { sideEffects: effects };

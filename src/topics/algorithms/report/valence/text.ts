@@ -2,6 +2,7 @@ import type { Execution } from '../../../../kernel/model/execution.js';
 import { formatNamed } from '../../../../model/notation/notation.js';
 import type { Style } from '../../../../report/style.js';
 import { type Cell, columns } from '../../../../report/table.js';
+import { groupBy } from '../../../../support/collections/groups.js';
 import { grouped } from '../../../../support/text/count.js';
 import { type Names, processName } from '../../../../support/text/names.js';
 import type { Outcome } from '../../algorithm/outcome.js';
@@ -59,11 +60,7 @@ export function renderValences(
 }
 
 function initialTable(valences: Valences, style: Style, names: Names): string {
-  const groups = new Map<string, RoundConfiguration[]>();
-  for (const it of valences.initial) {
-    const key = String(it.valence);
-    if (!groups.get(key)?.push(it)) groups.set(key, [it]);
-  }
+  const groups = groupBy(valences.initial, (it) => String(it.valence));
   const maxListed = Math.floor(MAX_CHARACTERS / (valences.model.n + 1));
   const rows = [...groups.values()].map((all) => {
     const inputs = all.slice(0, maxListed).map((it) => it.execution.inputs.join(''));

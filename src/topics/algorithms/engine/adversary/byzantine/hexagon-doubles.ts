@@ -6,9 +6,9 @@
 import type { Double } from '../../../../../kernel/byzantine/checker.js';
 import type { Received } from '../../../algorithm/algorithm.js';
 import { checkedDecision } from '../../../algorithm/decided-value.js';
-import { copyMessage } from '../../../algorithm/message.js';
 import { Misbehaviour } from '../../../algorithm/misbehaviour.js';
 import type { Decision } from '../../../algorithm/outcome.js';
+import { toEntry } from '../../runtime/simulator/mailbox.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 
 type Sent = Received<unknown> | undefined;
@@ -103,8 +103,7 @@ function outboxOf(from: number, n: number, messageTo: (to: number) => unknown): 
     if (changes === 0 || !Object.is(message, last)) {
       changes++;
       last = message;
-      sent =
-        message === undefined ? undefined : Object.freeze({ from, message: copyMessage(message) });
+      sent = toEntry(from, message);
     }
     all[to] = sent;
   }

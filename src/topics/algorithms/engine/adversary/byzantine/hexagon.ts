@@ -16,6 +16,7 @@ import {
   correctProcesses,
   counterexample,
   type Problem,
+  withStandardProperties,
 } from '../../../algorithm/property.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import type { NotApplicable } from '../not-applicable.js';
@@ -45,7 +46,7 @@ export function refuteOnHexagon(
   simulator: Simulator,
   asked: Problem,
 ): { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotApplicable {
-  const problem = { ...asked, properties: asked.properties.filter((it) => typeof it === 'string') };
+  const problem = withStandardProperties(asked);
   if (problem.properties.length === 0) return OTHER_PROPERTIES;
   const usual = lyingProof(simulator.model, 'short')!;
   const proof = problem.validity === 'sender' ? withSenderOutside(usual) : usual;

@@ -16,7 +16,7 @@ import { AlgorithmFaultError } from '../../../algorithm/fault.js';
 import type { RunSetting } from '../../../algorithm/setting.js';
 import { type Inspector, threadInspector } from '../inspector.js';
 import { moduleCodeOf } from '../language.js';
-import type { SideEffects } from '../side-effects.js';
+import { effectsOfUnknown, type SideEffects } from '../side-effects.js';
 import { Simulator } from '../simulator/simulator.js';
 import type { StateCell } from './cells.js';
 import { attemptToLoad, instancesOf, plainProgram } from './instances.js';
@@ -92,7 +92,7 @@ export class WatchedModule {
     // If there is no snapshot, this says why: the user waived it, the module could not be read, or
     // the host has no inspector.
     const unchecked = isWaived ? 'waived' : inspector || mode === 'separate' ? 'module' : 'host';
-    const effects: SideEffects = snapshot ? effectsOf(snapshot) : { unchecked };
+    const effects: SideEffects = snapshot ? effectsOfUnknown(snapshot.unknown) : { unchecked };
     return new WatchedModule(given, { mode, fresh, snapshot, effects });
   }
 
@@ -226,9 +226,4 @@ function snapshotOf(
     snapshot.dispose();
     return undefined;
   }
-}
-
-function effectsOf({ unknown }: ModuleSnapshot): SideEffects {
-  const unrepeatable = unknown.find(({ kind }) => kind === 'unrepeatable')?.subject;
-  return { ...(unrepeatable && { unrepeatable }), ...(unknown.length > 0 && { unknown }) };
 }

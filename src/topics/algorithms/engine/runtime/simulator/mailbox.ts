@@ -1,3 +1,4 @@
+import { addToGroup } from '../../../../../support/collections/groups.js';
 import type { Received } from '../../../algorithm/algorithm.js';
 import { copyMessage, isSameList, NotPlainData, sameData } from '../../../algorithm/message.js';
 
@@ -65,7 +66,7 @@ export class Mailbox {
       all[to] = sent;
     }
     checkUnchanged(sent, message);
-    for (const to of reached) if (all[to] !== undefined) this.#putOne(all[to], to);
+    for (const to of reached) if (all[to] !== undefined) addToGroup(this.#toOne, to, all[to]);
     return all.reduce((count, it, to) => (it === undefined || to === from ? count : count + 1), 0);
   }
 
@@ -73,13 +74,7 @@ export class Mailbox {
     const { receivers } = this;
     const isToAll = reached.length === receivers.length - (receivers.includes(sent.from) ? 1 : 0);
     if (isToAll) this.#toAll.push(sent);
-    else for (const to of reached) this.#putOne(sent, to);
-  }
-
-  #putOne(sent: Received<unknown>, to: number): void {
-    const own = this.#toOne.get(to);
-    if (own === undefined) this.#toOne.set(to, [sent]);
-    else own.push(sent);
+    else for (const to of reached) addToGroup(this.#toOne, to, sent);
   }
 
   /** The messages that `to` receives, sorted by sender. Returns a new list on every call. */
@@ -116,7 +111,8 @@ function isWithoutOwn(
   return i === list.length;
 }
 
-function toEntry(from: number, message: unknown): Received<unknown> | undefined {
+/** What an inbox holds for a message: a frozen copy with its sender. */
+export function toEntry(from: number, message: unknown): Received<unknown> | undefined {
   return message === undefined ? undefined : Object.freeze({ from, message: copyMessage(message) });
 }
 
