@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { upToRound, withFailures } from '../../../model/failures/omissions.js';
-import { LimitReached, type Work } from '../../../support/work.js';
+import { LimitReached, type Work, withinLimit } from '../../../support/work.js';
 import { EDIT_KINDS } from '../algorithm/messages/edits.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
 import { adversaryOf } from '../engine/adversary/adversaries.js';
@@ -9,12 +9,7 @@ import { shrinkExecution } from '../engine/counterexample/shrink.js';
 import { whyUnmerged } from '../engine/runtime/side-effects.js';
 import type { Simulator } from '../engine/runtime/simulator/simulator.js';
 import { DEFAULT_LIMITS } from '../engine/search/extent.js';
-import {
-  searchOptions,
-  tableContext,
-  unlessUnfit,
-  untilLimit,
-} from '../engine/search/full-search.js';
+import { searchOptions, tableContext, unlessUnfit } from '../engine/search/full-search.js';
 import { originAfter } from '../engine/search/products/origin.js';
 import {
   ProductSearch,
@@ -63,7 +58,7 @@ export function* failureAfter(
   if (round >= model.rounds) return 'none';
   const merged = whyUnmerged(effects)
     ? 'limit'
-    : yield* untilLimit(unlessUnfit(searchMerged(simulator, problem, past, round)));
+    : yield* withinLimit(unlessUnfit(searchMerged(simulator, problem, past, round)));
   if (merged === undefined) return 'none';
   if (merged !== 'limit' && 'execution' in merged && fails(merged.execution))
     return simplest(merged.execution);

@@ -6,7 +6,6 @@
 import type { Execution } from '../../../../kernel/model/execution.js';
 import type { Model } from '../../../../kernel/model/model.js';
 import { PackedExecution } from '../../../../kernel/model/packed-execution.js';
-import type { Simplex } from '../../../../kernel/set-agreement/verdict.js';
 import { isCleanCrash } from '../../../../model/failures/adversary.js';
 import { failuresOf } from '../../../../model/failures/failure-kinds.js';
 import { notProvable } from '../../../../proof/set-agreement/provable.js';
@@ -14,7 +13,7 @@ import { subdivision } from '../../../../proof/set-agreement/subdivision.js';
 import { provableRounds } from '../../../../similarity/generate/provable.js';
 import { textbook } from '../../../../similarity/generate/textbook.js';
 import { count } from '../../../../support/text/count.js';
-import { LimitReached, runToEnd } from '../../../../support/work.js';
+import { LimitReached, runToEnd, withinLimit } from '../../../../support/work.js';
 import { CONSENSUS, type Problem } from '../../algorithm/property.js';
 import { adversaryOf } from '../../engine/adversary/adversaries.js';
 import type { NotApplicable } from '../../engine/adversary/not-applicable.js';
@@ -94,7 +93,8 @@ export function whyProofDoesNotApply(
 }
 
 function refuteInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
-  const simplices = simplicesFor(simulator, problem);
+  const building = subdivision({ ...simulator.model, agreement: problem.agreement });
+  const simplices = runToEnd(withinLimit(simulator.recorder.notingSteps(building)));
   if (simplices instanceof LimitReached)
     return { kind: 'too-slow', because: `the proof is too large (${simplices.message})` };
   const executions = simplices.flatMap(({ execution, processes }) => [
@@ -110,23 +110,6 @@ function refuteInSimplices(simulator: Simulator, problem: Problem): FailurePoint
       because: 'the theorem only covers algorithms that decide input values',
     };
   throw new Error('no simplex has a process for each of k + 1 decisions');
-}
-
-/** Building the simplices can exceed the time limit, so each step is reported to the recorder. */
-function simplicesFor(
-  { model, recorder }: Simulator,
-  { agreement }: Problem,
-): readonly Simplex[] | LimitReached {
-  try {
-    const work = subdivision({ ...model, agreement });
-    for (let step = work.next(); ; step = work.next()) {
-      if (step.done) return step.value;
-      recorder.noteStep();
-    }
-  } catch (error) {
-    if (error instanceof LimitReached) return error;
-    throw error;
-  }
 }
 
 /**

@@ -5,12 +5,12 @@
  * of a state, which no later step reads (`engine/search/values/dead-fields.ts`).
  */
 
-import type { Work } from '../../../../support/work.js';
+import { type Work, withinLimit } from '../../../../support/work.js';
 import { catchMisbehaviour } from '../../algorithm/misbehaviour.js';
 import { sampledExecutions } from '../../engine/adversary/adversaries.js';
 import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
 import { COST, SECOND_OF_WORK } from '../../engine/runtime/work-meter.js';
-import { type FullSearch, unlessUnfit, untilLimit } from '../../engine/search/full-search.js';
+import { type FullSearch, unlessUnfit } from '../../engine/search/full-search.js';
 import { distinctSenders } from '../../engine/search/products/distinct-senders.js';
 import { follow, type Inboxes, inboxesIn } from '../../engine/search/tables/follow.js';
 import type { HistoryTables } from '../../engine/search/tables/history-tables.js';
@@ -71,7 +71,7 @@ export class PruningAdvisor {
   *wouldPay({ main }: FullSearch): Work<boolean> {
     this.#layers = main.states.length;
     const work = this.deadFields.guarding(this.#merges(statesIn(main, this.tables)));
-    return (yield* untilLimit(unlessUnfit(work))) === true && !this.deadFields.isExposed;
+    return (yield* withinLimit(unlessUnfit(work))) === true && !this.deadFields.isExposed;
   }
 
   *#merges(states: readonly Set<number>[]): Work<boolean> {

@@ -3,6 +3,7 @@ import type { Model } from '../../../../kernel/model/model.js';
 import { type Forgery, isByzantine } from '../../../../model/failures/adversary.js';
 import { failuresOf } from '../../../../model/failures/failure-kinds.js';
 import { OMISSION_KINDS, withFailures } from '../../../../model/failures/omissions.js';
+import type { Work } from '../../../../support/work.js';
 import type { Call } from '../../algorithm/fault.js';
 import type { SearchProgress } from '../../algorithm/limits.js';
 import type { PlanProgress } from '../../algorithm/plan-progress.js';
@@ -174,6 +175,15 @@ export class Recorder {
   /** Records a transition. A single state can have millions. */
   noteStep(): void {
     this.cells[STEPS] = (this.cells[STEPS]! + 1) | 0;
+  }
+
+  /** Records each step of work that never calls the algorithm, so that it does not time out. */
+  *notingSteps<T>(work: Work<T>): Work<T> {
+    for (let step = work.next(); ; step = work.next()) {
+      this.noteStep();
+      if (step.done) return step.value;
+      yield step.value;
+    }
   }
 
   /** Records that an execution violates a property. */

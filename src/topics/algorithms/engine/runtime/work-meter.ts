@@ -1,4 +1,4 @@
-import { LimitReached, type Work } from '../../../../support/work.js';
+import { LimitReached, type Work, withinLimit } from '../../../../support/work.js';
 
 /** The work that takes about a second. A unit is about a microsecond on a modest processor. */
 export const SECOND_OF_WORK = 1_000_000;
@@ -57,12 +57,9 @@ export class WorkMeter {
 
   /** Runs optional work for up to `units`. Returns undefined if that or the limit is reached. */
   *within<T>(units: number, work: Work<T>): Work<T | undefined> {
-    try {
-      return yield* this.#withLimit(Math.min(this.limit, this.spent + units), work);
-    } catch (error) {
-      if (error instanceof LimitReached) return undefined;
-      throw error;
-    }
+    const limit = Math.min(this.limit, this.spent + units);
+    const result = yield* withinLimit(this.#withLimit(limit, work));
+    return result instanceof LimitReached ? undefined : result;
   }
 
   unlimited<T>(work: Work<T>): Work<T> {

@@ -1,5 +1,5 @@
 import { faultyIn } from '../../../../model/failures/omissions.js';
-import { LimitReached, type Work } from '../../../../support/work.js';
+import { LimitReached, type Work, withinLimit } from '../../../../support/work.js';
 import { describe } from '../../algorithm/describe.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import type { Problem } from '../../algorithm/property.js';
@@ -87,7 +87,7 @@ export function searchOptions(
 export class FullSearch {
   readonly main: ProductSearch;
   /** The searches with fewer failures, as one generator that `#advanceSmaller` resumes. */
-  readonly #smaller = untilLimit(this.#smallerSearches());
+  readonly #smaller = withinLimit(this.#smallerSearches());
   #spentOnSmaller = 0;
 
   constructor(
@@ -139,11 +139,11 @@ export class FullSearch {
    */
   *run(): Work<SearchFinding | undefined | 'limit'> {
     const { meter, recorder, model } = this.tables;
-    const main = untilLimit(this.main.run());
+    const main = withinLimit(this.main.run());
     const start = meter.spent;
     for (let step = main.next(); ; step = main.next()) {
       // A limit on states leaves room for the smaller searches.
-      if (step.done && step.value === 'limit')
+      if (step.value instanceof LimitReached)
         return (yield* this.#advanceSmaller(Number.POSITIVE_INFINITY)) ?? 'limit';
       if (step.done) return step.value;
       recorder.noteRound(this.main.progress.round, model.rounds, this.main.progress.done);
@@ -160,7 +160,7 @@ export class FullSearch {
     while (this.#spentOnSmaller < share) {
       const [before, step] = [meter.spent, this.#smaller.next()];
       this.#spentOnSmaller += step.done ? Number.POSITIVE_INFINITY : meter.spent - before;
-      if (step.done && step.value !== 'limit') return step.value;
+      if (step.done && !(step.value instanceof LimitReached)) return step.value;
       yield this.states;
     }
     return undefined;
@@ -211,16 +211,6 @@ export class FullSearch {
       return { found: yield* search.run() };
     };
     return meter.within(meter.spent + 5 * SECOND_OF_WORK, work());
-  }
-}
-
-/** The result of some work, or `limit` if it reaches a limit. */
-export function* untilLimit<T>(work: Work<T>): Work<T | 'limit'> {
-  try {
-    return yield* work;
-  } catch (error) {
-    if (error instanceof LimitReached) return 'limit';
-    throw error;
   }
 }
 

@@ -120,7 +120,7 @@ export class ProductSearch {
 
   *#nextRound(): Work<FindingEnd | undefined> {
     const { space, budget, countsMessages = false } = this.options;
-    const { model, meter, isAnonymous } = space.tables;
+    const { model, meter, recorder, isAnonymous } = space.tables;
     const sample =
       space.repertoire.sample &&
       new RoundSample(space, this.#maxFaulty, this.products, this.#rounds.at(-1));
@@ -155,20 +155,9 @@ export class ProductSearch {
     this.#rounds.push({ round: progress.round, from, menus: round.menus, reached, parents });
     meter.spend(reached.length * model.n * COST.lookup);
     const isJoined = progress.round < model.rounds && !sample;
-    this.#complete(isJoined ? yield* this.#joined(reached) : reached);
+    this.#complete(isJoined ? yield* recorder.notingSteps(reached.joined(space.sets)) : reached);
     progress.joinedShare = this.products.length / reached.length;
     return undefined;
-  }
-
-  /** Joining calls no algorithm, so it reports its steps to stay within the time limit. */
-  *#joined(reached: Layer): Work<Layer> {
-    const { sets, tables } = this.options.space;
-    const work = reached.joined(sets);
-    for (let step = work.next(); ; step = work.next()) {
-      tables.recorder.noteStep();
-      if (step.done) return step.value;
-      yield step.value;
-    }
   }
 
   #complete(products: Products): void {
