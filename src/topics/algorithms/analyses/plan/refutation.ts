@@ -6,7 +6,6 @@ import type { Unjudged } from '../../algorithm/fault.js';
 import type { Phrase } from '../../algorithm/phrase.js';
 import type { Counterexample } from '../../algorithm/property.js';
 import type { NoModel } from '../../algorithm/setting-model.js';
-import type { NotApplicable } from '../../engine/adversary/not-applicable.js';
 import type { NamedProblem } from '../../engine/adversary/problem.js';
 import type { Shrunk } from '../../engine/counterexample/shrink.js';
 import type { OptionSuggestion } from '../../engine/counterexample/suggestions.js';
@@ -142,9 +141,10 @@ export interface NotFound extends CheckedAlgorithm {
  * The lower bound does not apply, for example because the algorithm takes more rounds or solves a
  * different problem. `because` gives the reason. Only the method `proof` returns this.
  */
-export interface TooSlow
-  extends Omit<CheckedAlgorithm, 'uncounted' | 'notByProof'>,
-    NotApplicable {}
+export interface TooSlow extends Omit<CheckedAlgorithm, 'uncounted' | 'notByProof'> {
+  readonly kind: 'too-slow';
+  readonly because: string;
+}
 
 export type Judgement = Refuted | Proven | NotFound;
 

@@ -16,7 +16,7 @@ import { count } from '../../../../support/text/count.js';
 import { LimitReached, runToEnd, withinLimit } from '../../../../support/work.js';
 import { CONSENSUS, type Problem } from '../../algorithm/property.js';
 import { adversaryOf } from '../../engine/adversary/adversaries.js';
-import type { NotApplicable } from '../../engine/adversary/not-applicable.js';
+import type { Unfit } from '../../engine/adversary/unfit.js';
 import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
 import { runInTurn } from './one-by-one.js';
 import type { StageResult } from './stage.js';
@@ -29,7 +29,7 @@ import { type FailurePoint, samplesAlong, tippingPoint } from './tipping.js';
  */
 export function searchByImpossibility({ simulator, problem }: StageSubject): StageResult {
   const caught = adversaryOf(simulator.model).impossibility!(simulator, problem);
-  if ('because' in caught) return { kind: 'unfit', reason: caught.because };
+  if ('reason' in caught) return caught;
   const found = { method: 'proof', tipping: undefined, hexagon: caught.hexagon } as const;
   // The run of the hexagon counts as one execution.
   return {
@@ -47,7 +47,7 @@ export function searchByImpossibility({ simulator, problem }: StageSubject): Sta
  */
 export function searchChain({ simulator, problem }: StageSubject, samples?: number): StageResult {
   const caught = refuteAlongProof(simulator, problem);
-  if ('because' in caught) return { kind: 'unfit', reason: caught.because };
+  if ('reason' in caught) return caught;
   const { runs, model } = simulator;
   const along = samples !== undefined && {
     samples: samplesAlong(simulator, textbook(model), samples),
@@ -61,10 +61,10 @@ export function searchChain({ simulator, problem }: StageSubject, samples?: numb
  * the chain, or in the simplices for k-set agreement.
  * @throws AlgorithmFaultError
  */
-function refuteAlongProof(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
+function refuteAlongProof(simulator: Simulator, problem: Problem): FailurePoint | Unfit {
   const { algorithm, model } = simulator;
-  const because = whyProofDoesNotApply(algorithm.name, model, problem.agreement);
-  if (because !== undefined) return { kind: 'too-slow', because };
+  const reason = whyProofDoesNotApply(algorithm.name, model, problem.agreement);
+  if (reason !== undefined) return { kind: 'unfit', reason };
   const consensus = { ...problem, properties: CONSENSUS.properties };
   return problem.agreement > 1
     ? refuteInSimplices(simulator, consensus)
@@ -92,11 +92,11 @@ export function whyProofDoesNotApply(
         `most min(f, n−2) = ${maxRounds}${solvable}`;
 }
 
-function refuteInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
+function refuteInSimplices(simulator: Simulator, problem: Problem): FailurePoint | Unfit {
   const building = subdivision({ ...simulator.model, agreement: problem.agreement });
   const simplices = runToEnd(withinLimit(simulator.recorder.notingSteps(building)));
   if (simplices instanceof LimitReached)
-    return { kind: 'too-slow', because: `the proof is too large (${simplices.message})` };
+    return { kind: 'unfit', reason: `the proof is too large (${simplices.message})` };
   const executions = simplices.flatMap(({ execution, processes }) => [
     execution,
     ...processes.map((p) => withoutUnheard(execution, p, simulator.model)),
@@ -105,10 +105,7 @@ function refuteInSimplices(simulator: Simulator, problem: Problem): FailurePoint
   const { found } = runToEnd(runInTurn({ simulator, problem }, executions, { limit }));
   if (found) return { counterexample: found };
   if (problem.validity !== 'proposed')
-    return {
-      kind: 'too-slow',
-      because: 'the theorem only covers algorithms that decide input values',
-    };
+    return { kind: 'unfit', reason: 'the theorem only covers algorithms that decide input values' };
   throw new Error('no simplex has a process for each of k + 1 decisions');
 }
 

@@ -11,8 +11,8 @@ import { Random } from '../../../../support/random.js';
 import { abbreviated, grouped } from '../../../../support/text/count.js';
 import { AlgorithmFaultError } from '../../algorithm/fault.js';
 import { CONSENSUS, counterexample, type Problem } from '../../algorithm/property.js';
+import type { Unfit } from '../../engine/adversary/unfit.js';
 import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
-import type { Unfit } from '../../engine/search/full-search.js';
 import { whyProofDoesNotApply } from './chain.js';
 import type { ChainTrials, Trials } from './follow-up-results.js';
 

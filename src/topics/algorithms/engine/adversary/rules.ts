@@ -6,7 +6,7 @@ import type { Algorithm } from '../../algorithm/algorithm.js';
 import type { Counterexample, Problem, Validity } from '../../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import type { HexagonRun } from './byzantine/hexagon.js';
-import type { NotApplicable } from './not-applicable.js';
+import type { Unfit } from './unfit.js';
 
 /**
  * What the adversary may do in one model, in every form that testing an algorithm needs. All forms
@@ -42,7 +42,7 @@ export interface AdversaryRules {
   readonly impossibility?: (
     simulator: Simulator,
     problem: Problem,
-  ) => { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotApplicable;
+  ) => { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | Unfit;
   /** How validity is defined unless the user asks for something else. */
   readonly defaults: { readonly validity: Validity; readonly ignoresFaultyInputs?: true };
   /** @param addsMessages whether the algorithm has `byzantineMessages` */

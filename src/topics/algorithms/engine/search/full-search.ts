@@ -4,6 +4,7 @@ import { describe } from '../../algorithm/describe.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import type { Problem } from '../../algorithm/property.js';
 import { adversaryOf } from '../adversary/adversaries.js';
+import type { Unfit } from '../adversary/unfit.js';
 import { languageOf } from '../runtime/language.js';
 import { isDeterministic } from '../runtime/side-effects.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
@@ -212,12 +213,6 @@ export class FullSearch {
     };
     return meter.within(meter.spent + 5 * SECOND_OF_WORK, work());
   }
-}
-
-/** A method does not suit the algorithm, so it says nothing about it. */
-export interface Unfit {
-  readonly kind: 'unfit';
-  readonly reason: string;
 }
 
 /** Runs some work on tables, unless it turns out that they do not suit the algorithm. */

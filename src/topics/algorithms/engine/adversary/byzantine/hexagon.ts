@@ -19,7 +19,7 @@ import {
   withStandardProperties,
 } from '../../../algorithm/property.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
-import type { NotApplicable } from '../not-applicable.js';
+import type { Unfit } from '../unfit.js';
 import { runDoubles } from './hexagon-doubles.js';
 import { MAX_FORGED, windowExecution, windowOutcome } from './hexagon-window.js';
 
@@ -45,7 +45,7 @@ export interface HexagonRun {
 export function refuteOnHexagon(
   simulator: Simulator,
   asked: Problem,
-): { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotApplicable {
+): { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | Unfit {
   const problem = withStandardProperties(asked);
   if (problem.properties.length === 0) return OTHER_PROPERTIES;
   const usual = lyingProof(simulator.model, 'short')!;
@@ -95,8 +95,8 @@ const MIDDLE_FIRST = [1, 0, 2];
 
 const OTHER_PROPERTIES = notFound('the proof for n ≤ 3f does not cover these properties');
 
-function notFound(because: string): NotApplicable {
-  return { kind: 'too-slow', because };
+function notFound(reason: string): Unfit {
+  return { kind: 'unfit', reason };
 }
 
 function windowOf(outcome: Outcome): HexagonWindow {
