@@ -9,7 +9,8 @@ import type { Outcome } from '../../algorithm/outcome.js';
 import { adversaryOf } from '../../engine/adversary/adversaries.js';
 import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
 import { runRecordingSent } from '../../engine/runtime/simulator/watched.js';
-import { decisionsByTables } from '../../engine/search/tables/follow.js';
+import { localsAfter } from '../../engine/search/tables/follow.js';
+import { unpackDecision } from '../../engine/search/tables/packed-decision.js';
 import type { StepTables } from '../../engine/search/tables/step-tables.js';
 
 /** An overview of a proven algorithm's behaviour, which shows that the proof is not vacuous. */
@@ -63,7 +64,8 @@ function* countDecisions(
     if (!tables || !all) return outcomeOf(simulator.observe(execution));
     simulator.recorder.noteStep();
     pattern.load(execution);
-    return { execution, decisions: decisionsByTables(tables, pattern) };
+    const locals = localsAfter(tables, pattern, model.rounds);
+    return { execution, decisions: locals.map((it) => unpackDecision(tables.decisionOf(it))) };
   };
   let executions = 0;
   for (const execution of isSample ? sample(simulator, 1) : canonical!.list()) {

@@ -13,8 +13,9 @@ import type { Products } from '../../engine/search/products/layer.js';
 import { isFaulty, localOf, type Member, memberOf } from '../../engine/search/products/members.js';
 import { Round, type Successor } from '../../engine/search/products/round.js';
 import { type PropertyMemory, SearchSpace } from '../../engine/search/products/space.js';
+import { localsAfter } from '../../engine/search/tables/follow.js';
 import { unpackDecision } from '../../engine/search/tables/packed-decision.js';
-import type { LocalState, StepTables } from '../../engine/search/tables/step-tables.js';
+import type { StepTables } from '../../engine/search/tables/step-tables.js';
 
 /** The configuration after `round` rounds of `execution`, which has no later failures. */
 export interface RoundConfiguration {
@@ -227,23 +228,10 @@ export class ValenceGraph {
     const pattern = new PackedExecution(tables.model);
     const fault = pattern.load(past);
     if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
-    // A process that has crashed has no local state. In an inbox, 0 means no message.
-    let locals = past.inputs.map((input, p): LocalState | undefined => tables.begin(p, input));
-    for (let round = 1; round <= rounds; round++) {
-      const outboxes = locals.map((it, p) =>
-        it === undefined ? undefined : tables.send(it, p, round),
-      );
-      locals = outboxes.map((outbox, p) => {
-        if (outbox === undefined || !pattern.computes(p, round)) return undefined;
-        const inbox = Int32Array.from(outboxes, (it, q) =>
-          it !== undefined && q !== p && pattern.hears(p, q, round) ? tables.messageIn(it, p) : 0,
-        );
-        // Anonymous tables ignore the senders, and expect the messages in decreasing order.
-        if (tables.isAnonymous) inbox.sort().reverse();
-        return tables.receive(tables.afterSending(outbox), round, inbox, p);
-      });
-    }
-    return statusesIn(past).map((status, p) => memberOf(locals[p] ?? tables.stopped(0), status));
+    const locals = localsAfter(tables, pattern, rounds);
+    return statusesIn(past).map((status, p) =>
+      memberOf(pattern.computes(p, rounds) ? locals[p]! : tables.stopped(0), status),
+    );
   }
 }
 

@@ -9,10 +9,8 @@ import { sortDescending } from '../../../../../support/collections/rows.js';
 import type { Received } from '../../../algorithm/algorithm.js';
 import { requireNoFault } from '../../../algorithm/fault.js';
 import { copyMessage } from '../../../algorithm/message.js';
-import type { Outcome } from '../../../algorithm/outcome.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { runWatched } from '../../runtime/simulator/watched.js';
-import { unpackDecision } from './packed-decision.js';
 import type { LocalState, StepTables } from './step-tables.js';
 
 /** A process's inbox in each round in which it takes a step, round 1 first. */
@@ -56,15 +54,17 @@ export function follow(
 }
 
 /**
- * The decisions that tables give in an execution without forged messages.
+ * The local states that tables give after some rounds of an execution without forged messages. A
+ * process that has crashed keeps its last one.
  * @param pattern has the execution loaded
  * @throws whatever the tables throw
  */
-export function decisionsByTables(
+export function localsAfter(
   tables: StepTables,
   pattern: PackedExecution,
-): Outcome['decisions'] {
-  const { n, rounds } = tables.model;
+  rounds: number,
+): readonly LocalState[] {
+  const { n } = tables.model;
   const locals = pattern.inputs.map((input, p) => tables.begin(p, input));
   const [outboxes, inbox] = [new Int32Array(n), new Int32Array(n)];
   const inboxOf = (p: number, round: number): Int32Array => {
@@ -80,5 +80,5 @@ export function decisionsByTables(
       if (pattern.computes(p, round))
         locals[p] = tables.receive(tables.afterSending(outboxes[p]!), round, inboxOf(p, round), p);
   }
-  return locals.map((it) => unpackDecision(tables.decisionOf(it)));
+  return locals;
 }
