@@ -1,3 +1,4 @@
+import { ASSUMPTION_KINDS } from './assumptions.js';
 import { counted, number, object, text, texts } from './common-schema.js';
 
 /*
@@ -5,22 +6,6 @@ import { counted, number, object, text, texts } from './common-schema.js';
  * with plain runs. In a plain run, each process has its own instance of the program, and states are
  * never copied.
  */
-
-const KINDS = [
-  'opaque',
-  'library',
-  'unrepeatable',
-  'unchecked',
-  'program',
-  'printed-state',
-  'hash-seed',
-  'exception',
-  'whole-messages',
-  'own-messages',
-  'vector-length',
-  'opaque-signature',
-  'unbuildable',
-];
 
 function codeWarnings(description: string): object {
   return { type: 'array', description, items: object({ reason: text, hint: text }) };
@@ -41,7 +26,10 @@ export const verdictBasisFields = {
   assumptions: {
     type: 'array',
     description: 'What the verdict could not check. A proof is unconditional if this is empty.',
-    items: object({ kind: { enum: KINDS }, subject: text, statement: text }, { detail: text }),
+    items: object(
+      { kind: { enum: ASSUMPTION_KINDS }, subject: text, statement: text },
+      { detail: text },
+    ),
   },
   difference: object(
     { execution: text, process: number, plain: text, searched: text },

@@ -40,6 +40,8 @@ const STATEMENTS: Readonly<
     `the messages that sameview could not build do no harm. One of them is ${example}.`,
 };
 
+export const ASSUMPTION_KINDS = Object.keys(STATEMENTS);
+
 /** An assumption as a clause that continues "It assumes that", possibly with more sentences. */
 function statementOf({ kind, subject, detail }: Assumption): string {
   return visible(STATEMENTS[kind](subject, detail));

@@ -12,6 +12,7 @@ import {
   leadingFields,
   model,
   number,
+  numbers,
   object,
   outcome,
   text,
@@ -35,7 +36,7 @@ const options: ForEachOption<object> = {
   agreement: number,
   validity: text,
   uniform: { type: 'boolean' },
-  deadline: { type: 'array', items: number },
+  deadline: numbers,
   properties: texts,
   coin,
   assumeStateless: { type: 'boolean' },
@@ -85,8 +86,6 @@ const executions = {
   ...counted,
   description: 'How many executions the model has. Omitted if they were not counted.',
 };
-
-const numbers = { type: 'array', items: number };
 
 const hexagon = object(
   {

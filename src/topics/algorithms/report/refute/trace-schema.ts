@@ -1,16 +1,14 @@
-import { number, object, text } from './common-schema.js';
+import { number, numbers, object, text } from './common-schema.js';
 
 const shown = { ...text, description: 'The same value as reports show it, if it has such a text.' };
 
 const messages = {
   type: 'array',
-  items: object({ message: text, peers: { type: 'array', items: number } }, { shown }),
+  items: object({ message: text, peers: numbers }, { shown }),
 };
 
-const peers = { type: 'array', items: number };
-
 const marks = object(
-  { sends: peers, receives: peers, state: { type: 'boolean' }, decides: { type: 'boolean' } },
+  { sends: numbers, receives: numbers, state: { type: 'boolean' }, decides: { type: 'boolean' } },
   {},
   { description: 'What led to the wrong decision. Messages are listed by the other process.' },
 );
