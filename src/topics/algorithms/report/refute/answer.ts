@@ -15,7 +15,6 @@ import type { Replayed } from '../../analyses/replay.js';
 import { type AlgorithmCode, algorithmCode } from '../../codes.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
-import type { ReachedCheck } from './coverage.js';
 import { renderDecisions } from './decisions.js';
 import { illFormedWords, malformedText, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
@@ -23,8 +22,8 @@ import {
   broadcastWords,
   coinNote,
   coinText,
+  type Extras,
   executionScope,
-  inModelText,
   inputValuesSentence,
   isVacuous,
   missingText,
@@ -52,44 +51,24 @@ import { directSearchWords } from './why.js';
  */
 
 /** Extra information for the report on a judgement. */
-export interface JudgementRemarks {
+export interface JudgementRemarks extends Omit<Extras, 'remark' | 'waiver'> {
   /** The algorithm, as the user named it. */
   readonly source: string;
   readonly asked: RunSetting;
   /** The names in the text. JSON always numbers the processes from 0. */
   readonly names: Names;
-  /** Sentences for right after the verdict. */
-  readonly warnings: readonly string[];
-  /** Returns the user's command line with these options added. */
-  readonly withOptions: (options: readonly string[]) => string;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
   /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
   readonly reproduce: (refuted: Refuted, isPiped?: boolean) => string;
-  /** The command that reproduces a proof's attack with malformed messages, if it has one. */
-  readonly reproduceMalformed?: string | undefined;
-  /** Returns the command that runs an execution that a `sometimes` check has found. */
-  readonly reproduceReached?: ((reached: ReachedCheck) => string) | undefined;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether a proof only counts as success if it has no assumptions. */
   readonly unconditional: boolean;
-  /** Whether the text says how a counterexample was found. */
-  readonly why: boolean;
 }
 
 export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): Answer {
-  const {
-    source,
-    asked,
-    notes,
-    warnings,
-    withOptions,
-    reproduce: again,
-    reproduceMalformed,
-    why,
-  } = given;
-  const remark = (refuted: Refuted) => reproduceLine(again, refuted);
+  const { source, asked, notes, warnings = [], reproduce, reproduceMalformed, why } = given;
   const succeeds = isSuccess(judgement, given);
   const isRejectedAsConditional = judgement.kind === 'proven' && !succeeds;
   const names = namesFor(judgement.model, given.names);
@@ -111,20 +90,17 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   const isDecisionInDiagram =
     judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
   const extras = {
+    ...given,
     warnings: isDecisionInDiagram && !why ? warnings : leadingNotes(names),
     names,
-    withOptions,
-    remark,
-    why,
-    reproduceMalformed,
-    reproduceReached: given.reproduceReached,
+    remark: (refuted: Refuted) => reproduceLine(reproduce, refuted),
   };
   // Vacuous means that no execution reaches one of the algorithm's `sometimes` checks.
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
   return {
     outcome: succeeds ? 'holds' : outcome,
     text: ({ style }) => renderJudgement(judgement, style, extras) + notesText(notes),
-    data: judgementData(judgement, asked, jsonNotes, again, reproduceMalformed),
+    data: judgementData(judgement, asked, jsonNotes, reproduce, reproduceMalformed),
     findings: [judgementFinding(judgement, source, succeeds, names)],
   };
 }
@@ -196,7 +172,7 @@ function judgementFinding(
       : failure(source, 'algorithm.not-proven', `${NOT_UNCONDITIONAL} ${proof}`);
   }
   const conclusion = [
-    `No counterexample was found ${inModelText(model)}.`,
+    `No counterexample was found in ${modelText(model)}.`,
     `${satisfies} ${searchedText(judgement)}.`,
     missingText(judgement),
     ...assumed,

@@ -12,9 +12,7 @@ import { brokenProperty, propertyName, violationClause } from '../../analyses/ex
 import type { Judgement, NotFound, Proven, Refuted } from '../../analyses/plan/refutation.js';
 import { unreachedChecks } from '../../analyses/plan/refutation.js';
 import { adversaryOf } from '../../engine/adversary/adversaries.js';
-import type { Caveats } from '../../engine/adversary/rules.js';
 import type { OptionSuggestion } from '../../engine/counterexample/suggestions.js';
-import type { ForgeryScope } from '../../engine/search/forgeries/scope.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
 import { lastDecisionWords, type ReachedCheck, sometimesLines } from './coverage.js';
 import { renderCounterexample } from './decisions.js';
@@ -42,7 +40,7 @@ import { whyParagraphs } from './why.js';
  */
 
 /** What a caller adds to the report. */
-interface Extras {
+export interface Extras {
   readonly names?: Names | undefined;
   /** Lines for right after the verdict, because the user may have asked the wrong question. */
   readonly warnings?: readonly string[];
@@ -132,7 +130,7 @@ export function refutedText(refuted: Refuted): string {
   const properties = [nameOfProperty(shrunk.counterexample.violation)];
   const property = propertyNames({ ...problem, properties });
   const seed = refuted.hashSeed === undefined ? '' : ` (PYTHONHASHSEED=${refuted.hashSeed})`;
-  return `${algorithm} violates ${property} ${inModelText(model)}${coinNote(refuted)}${seed}`;
+  return `${algorithm} violates ${property} in ${modelText(model)}${coinNote(refuted)}${seed}`;
 }
 
 function renderSmallest(
@@ -204,43 +202,34 @@ export function broadcastWords({ model, problem }: Proven): readonly string[] {
 }
 
 /** The limits of `scopeOf` in a line or two. */
-function briefScope({ model, addsMessages = false, forgeries }: Judgement): readonly string[] {
-  const { brief } = caveatsOf(model, addsMessages, forgeries);
-  return [...brief, ...(forgeries ? uncoveredWords(forgeries, model) : [])];
+function briefScope(judgement: Judgement): readonly string[] {
+  const { brief, uncovered } = caveatsOf(judgement);
+  return [...brief, ...uncovered];
 }
 
 /** States the limits of the model, because a real network may behave worse than the model. */
-export function scopeOf({ model, addsMessages = false, forgeries }: Judgement): readonly string[] {
-  const { proof, search } = caveatsOf(model, addsMessages, forgeries);
+export function scopeOf(judgement: Judgement): readonly string[] {
+  const { proof, search, uncovered } = caveatsOf(judgement);
   // With Byzantine failures, `proof` starts with the sentences of `search`, which say what was
   // tried. What was not tried goes right after them.
-  return proof.toSpliced(search.length, 0, ...(forgeries ? uncoveredWords(forgeries, model) : []));
+  return proof.toSpliced(search.length, 0, ...uncovered);
 }
 
+type Searched = Pick<Judgement, 'model' | 'addsMessages' | 'forgeries'>;
+
 /** Which failures a search has tried. */
-export function searchScope({
-  model,
-  addsMessages = false,
-  forgeries,
-}: Pick<Judgement, 'model' | 'addsMessages' | 'forgeries'>): readonly string[] {
-  const { search } = caveatsOf(model, addsMessages, forgeries);
-  return forgeries
-    ? [
-        `In these executions, ${forgedMessageText(forgeries, model)}`,
-        ...search,
-        ...uncoveredWords(forgeries, model),
-      ]
-    : search;
+export function searchScope(searched: Searched): readonly string[] {
+  const { model, forgeries } = searched;
+  const { search, uncovered } = caveatsOf(searched);
+  const forged = forgeries ? [`In these executions, ${forgedMessageText(forgeries, model)}`] : [];
+  return [...forged, ...search, ...uncovered];
 }
 
 /** A search may have had to fall back on a weaker adversary than the model's. */
-function caveatsOf(
-  model: Model,
-  addsMessages: boolean,
-  covered: ForgeryScope | undefined,
-): Caveats {
-  const searched: AlgorithmModel = covered ? { ...model, forge: covered.forge } : model;
-  return adversaryOf(searched).caveats(addsMessages);
+function caveatsOf({ model, addsMessages = false, forgeries }: Searched) {
+  const searched: AlgorithmModel = forgeries ? { ...model, forge: forgeries.forge } : model;
+  const uncovered = forgeries ? uncoveredWords(forgeries, model) : [];
+  return { ...adversaryOf(searched).caveats(addsMessages), uncovered };
 }
 
 function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): readonly string[] {
@@ -254,7 +243,7 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
       )}`
     : `no counterexample found for ${algorithm}`;
   const heading = [
-    `${verdict}: ${finding} ${inModelText(model)}`,
+    `${verdict}: ${finding} in ${modelText(model)}`,
     ...problemWords(notFound),
     ...(extras.warnings ?? []),
     `It satisfies ${propertyNames(problem)} ${searchedText(notFound)}. ${missingText(notFound)}`,
@@ -306,10 +295,6 @@ function extentText({ looked, executions }: NotFound): string {
     return `as far as the search got (${groupedCount(looked.states, 'state')})`;
   const all = executions === undefined ? '' : ` out of ${abbreviated(executions)}`;
   return `in the first ${groupedCount(looked.executions, 'execution')}${all}`;
-}
-
-export function inModelText(model: Model): string {
-  return `in ${modelText(model)}`;
 }
 
 /** What a proof covers, as the end of a sentence. No search covers every Byzantine execution. */

@@ -41,28 +41,24 @@ export function stepWords(
     .filter((it) => it.round === round)
     .toSorted((a, b) => a.process - b.process)
     .map(({ process, reaches }) => {
+      const name = processName(names, process);
       const reached = running.filter((p) => reaches.includes(p));
-      if (reached.length === 0) return `${processName(names, process)} crashes before sending`;
-      if (reached.length === running.length)
-        return `${processName(names, process)} crashes after sending`;
-      return (
-        `${processName(names, process)} crashes, ` + `reaching only ${processNames(reached, names)}`
-      );
+      if (reached.length === 0) return `${name} crashes before sending`;
+      if (reached.length === running.length) return `${name} crashes after sending`;
+      return `${name} crashes, reaching only ${processNames(reached, names)}`;
     });
   const omitting = omissions
     .filter((it) => it.round === round && (it.kind !== 'network' || it.peers.length > 0))
     .toSorted(compareOmissions)
     .map(({ process, kind, peers }) => {
+      const name = processName(names, process);
       const others = processNames(peers, names);
-      if (peers.length === 0) return `${processName(names, process)} becomes faulty`;
-      if (kind !== 'network')
-        return (
-          `${processName(names, process)} fails to ` +
-          `${kind === 'send' ? 'send to' : 'receive from'} ${others}`
-        );
+      if (peers.length === 0) return `${name} becomes faulty`;
+      if (kind === 'send') return `${name} fails to send to ${others}`;
+      if (kind !== 'network') return `${name} fails to receive from ${others}`;
       return peers.length === 1
-        ? `${processName(names, process)}'s message to ${others} is lost`
-        : `${processName(names, process)}'s messages to ${others} are lost`;
+        ? `${name}'s message to ${others} is lost`
+        : `${name}'s messages to ${others} are lost`;
     });
   return crashing.length + omitting.length === 0 ? ['no failure'] : [...crashing, ...omitting];
 }
