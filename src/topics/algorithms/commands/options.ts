@@ -77,21 +77,7 @@ export interface SettingOptions
  * @throws CommandError for an option that the failure model does not have
  */
 export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
-  const {
-    faulty: f,
-    rounds,
-    failures,
-    agreement,
-    question,
-    property,
-    values,
-    valueNames,
-    coin,
-    assumeStateless,
-    hashSeed,
-    forge,
-    signatures,
-  } = options;
+  const { question, property, forge, signatures } = options;
   if ((forge ?? signatures) !== undefined && !isByzantine(options))
     throw usageError(
       `${forge === undefined ? '--signatures' : '--forge'} requires --failures byzantine`,
@@ -100,19 +86,19 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
   const { validity, uniform, deadline } = question?.stated ?? {};
   const properties = question?.name === 'trb' ? [...(property ?? []), INTEGRITY] : property;
   return {
-    f,
-    rounds,
-    failures,
-    values,
-    valueNames,
-    agreement,
+    f: options.faulty,
+    rounds: options.rounds,
+    failures: options.failures,
+    values: options.values,
+    valueNames: options.valueNames,
+    agreement: options.agreement,
     validity,
     uniform,
     deadline,
     properties,
-    coin,
-    assumeStateless,
-    hashSeed,
+    coin: options.coin,
+    assumeStateless: options.assumeStateless,
+    hashSeed: options.hashSeed,
     forge,
     signatures,
   };

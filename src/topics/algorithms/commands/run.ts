@@ -12,7 +12,6 @@ import {
 import type { Context } from '../../../commands/framework/host/context.js';
 import { needsShell } from '../../../commands/framework/host/host.js';
 import { readAsOneLine, STDIN } from '../../../commands/framework/input/input.js';
-import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { type ExecutionArgument, parseArguments } from '../../../commands/options/execution.js';
 import { inferredValues } from '../../../commands/options/inferred-model.js';
 import { numberBetween } from '../../../commands/options/number.js';
@@ -54,6 +53,7 @@ import {
   MAX_TRACED_PROCESSES,
   type ProblemOptions,
   referenceOf,
+  type SettingOptions,
   settingFrom,
   UNUSED_COIN_NOTE,
 } from './options.js';
@@ -186,19 +186,13 @@ function withoutFigureDetails(replayed: Replayed, { trace, why }: RunOptions): R
   };
 }
 
-interface RunOptions
-  extends Omit<AlgorithmModelOptions, 'processes' | 'values'>,
-    LimitOptions,
-    ProblemOptions,
-    FigureOptions {
+interface RunOptions extends SettingOptions, LimitOptions, FigureOptions {
+  readonly question: ProblemOptions['question'];
   readonly processes?: number | undefined;
   readonly exec?: string | undefined;
-  readonly assumeStateless?: true | undefined;
-  readonly hashSeed?: number | undefined;
   readonly why?: true | undefined;
   readonly inspect?: true | undefined;
   readonly inspectPort?: number | undefined;
-  readonly coin?: number | undefined;
   readonly trials?: number | undefined;
   readonly seed?: number | undefined;
 }

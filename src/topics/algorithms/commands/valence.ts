@@ -5,7 +5,6 @@ import { withTable } from '../../../commands/framework/declare/option.js';
 import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
 import { DIAGNOSTICS, reportFields } from '../../../commands/framework/declare/result.js';
 import type { Context } from '../../../commands/framework/host/context.js';
-import type { AlgorithmModelOptions } from '../../../commands/model/model-of.js';
 import { parseArguments } from '../../../commands/options/execution.js';
 import { figureNames } from '../../../commands/options/figure-names.js';
 import { parseWholeNumber } from '../../../commands/options/number.js';
@@ -39,6 +38,7 @@ import {
   algorithmArgument,
   type LimitOptions,
   referenceOf,
+  type SettingOptions,
   settingFrom,
   UNUSED_COIN_NOTE,
 } from './options.js';
@@ -132,12 +132,10 @@ export const declare: Declare = (command, context, toAction) => {
     );
 };
 
-interface ValenceOptions extends Omit<AlgorithmModelOptions, 'processes'>, LimitOptions {
+interface ValenceOptions extends SettingOptions, LimitOptions {
   readonly processes?: number | undefined;
   readonly first?: number | undefined;
-  readonly coin?: number | undefined;
   readonly limit: number;
-  readonly assumeStateless?: true | undefined;
 }
 
 async function valencesOf(
