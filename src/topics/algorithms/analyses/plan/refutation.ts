@@ -1,24 +1,19 @@
 import type { Model } from '../../../../kernel/model/model.js';
-import type { SentMessage } from '../../../../model/failures/delivery.js';
 import type { Reachability } from '../../algorithm/algorithm.js';
 import type { Assumption } from '../../algorithm/assumption.js';
 import type { Unjudged } from '../../algorithm/fault.js';
-import type { Phrase } from '../../algorithm/phrase.js';
 import type { Counterexample } from '../../algorithm/property.js';
 import type { NoModel } from '../../algorithm/setting-model.js';
 import type { NamedProblem } from '../../engine/adversary/problem.js';
-import type { Shrunk } from '../../engine/counterexample/shrink.js';
-import type { OptionSuggestion } from '../../engine/counterexample/suggestions.js';
 import type { UncountedAnswer } from '../../engine/counterexample/uncounted-answer.js';
 import type { PlainRuns } from '../../engine/plain-runs/cross-check.js';
 import type { SideEffects } from '../../engine/runtime/side-effects.js';
-import type { TracedRound } from '../../engine/runtime/simulator/trace.js';
 import type { TestedCode } from '../../engine/runtime/tested-code.js';
 import type { SearchExtent } from '../../engine/search/extent.js';
 import type { ForgeryScope } from '../../engine/search/forgeries/scope.js';
 import type { ChainTrials, MalformedAttack } from '../stages/follow-up-results.js';
 import type { ProvenOverview } from '../stages/overview.js';
-import type { WhereFound } from '../stages/stage.js';
+import type { ConfirmedCounterexample, WhereFound } from '../stages/stage.js';
 import type { AttemptRecord } from './attempt-record.js';
 
 /** The algorithm that was checked, with its model and problem. */
@@ -64,30 +59,20 @@ export interface CheckedAlgorithm {
  * An execution in which the algorithm violates a property, both as found and after shrinking.
  * `runs` is the number of executions that it took to find it.
  */
-export interface Refuted extends CheckedAlgorithm {
+export interface Refuted extends CheckedAlgorithm, ConfirmedCounterexample {
   readonly kind: 'refuted';
   readonly found: WhereFound;
   readonly runs: number;
   readonly counterexample: Counterexample;
-  readonly shrunk: Shrunk;
   /** `none` means that the method found no counterexample for a smaller n or f. */
   readonly smallest: Refuted | 'none' | 'not-asked';
   /** Sizes below the smallest that were neither refuted nor proven. */
   readonly unsettled?: readonly SystemSize[];
-  /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
-  readonly sent?: readonly SentMessage[];
-  readonly causes?: readonly string[];
-  /** The same sentences, for reports with other names. */
-  readonly causePhrases?: readonly Phrase[];
-  /** With `isTraced`: the plain run of the shrunk counterexample, round by round. */
-  readonly trace?: readonly TracedRound[];
   /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;
   /** The hash seed with which a Python program fails, if that is not the request's. */
   readonly hashSeed?: number;
   readonly trials?: ChainTrials;
-  /** With `explain`: options without which the algorithm was probably misunderstood. */
-  readonly suggestions?: readonly OptionSuggestion[];
 }
 
 /**

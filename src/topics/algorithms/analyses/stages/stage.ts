@@ -204,7 +204,7 @@ export interface StageFindings {
   readonly assumptions?: readonly Assumption[];
   /** `counterexample` and `summary` */
   readonly summary?: AlgorithmSummary;
-  readonly confirmed?: ConfirmedCounterexample;
+  readonly confirmed?: ConfirmedCounterexample & Pick<StageFindings, 'assumptions'>;
   readonly overview?: ProvenOverview;
 }
 
@@ -240,15 +240,17 @@ export interface AlgorithmSummary {
   readonly unchecked?: readonly string[];
 }
 
-/** A counterexample that also occurs in a plain run. See `Refuted` for the fields. */
+/** A counterexample that also occurs in a plain run. */
 export interface ConfirmedCounterexample {
   readonly shrunk: Shrunk;
-  readonly assumptions?: readonly Assumption[];
+  /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
   /** The same sentences, for reports with other names. */
   readonly causePhrases?: readonly Phrase[];
+  /** With `explain`: options without which the algorithm was probably misunderstood. */
   readonly suggestions?: readonly OptionSuggestion[];
+  /** With `isTraced`: the plain run of the shrunk counterexample, round by round. */
   readonly trace?: readonly TracedRound[];
 }
 
