@@ -1,4 +1,3 @@
-import type { Execution } from '../../../../kernel/model/execution.js';
 import { namesFor } from '../../../../model/problem/describe.js';
 import { DEFAULT_NAMES } from '../../../../support/text/names.js';
 import type { Work } from '../../../../support/work.js';
@@ -15,7 +14,6 @@ import { suggestionsFor } from '../../engine/counterexample/suggestions.js';
 import { forgottenEarly } from '../../engine/counterexample/uncounted-answer.js';
 import { confirmOutcomes } from '../../engine/plain-runs/confirm.js';
 import { rerunInVariants } from '../../engine/plain-runs/variants.js';
-import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
 import { isRecordable, runRecordingSent } from '../../engine/runtime/simulator/watched.js';
 import type { ConfirmedCounterexample, CounterexampleStage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
@@ -64,30 +62,19 @@ export function* confirmCounterexample(
   return { ...violated, confirmed, summary: { ...summary, uncounted } };
 }
 
+/** @throws AlgorithmFaultError if a rerun decides differently, or the code writes to a message */
 function shrinkAndConfirm(
   { simulator, problem }: StageSubject,
   found: Counterexample,
   limit: number,
 ): Shrunk {
   const shrunk = shrink(simulator, problem, found, limit);
-  requireRepeatable(simulator, shrunk.counterexample);
+  requireNoFault(simulator.repeat(shrunk.counterexample));
+  // Messages are frozen, so code in sloppy mode that writes to one fails silently, which may be the
+  // real cause of the violation. Only a simulator's first run detects that, so this makes new ones.
   for (const { execution } of [found, shrunk.counterexample])
-    requireUnmodifiedMessages(simulator, execution);
+    requireNoFault(simulator.of(simulator.algorithm).run(execution));
   return shrunk;
-}
-
-/** @throws AlgorithmFaultError if the algorithm decides differently when it is run again */
-function requireRepeatable(simulator: Simulator, counterexample: Counterexample): void {
-  requireNoFault(simulator.repeat(counterexample));
-}
-
-/**
- * Messages are frozen, so code in sloppy mode that writes to one fails silently, which may be the
- * real cause of the violation. Only a simulator's first run detects that, so this makes a new one.
- * @throws AlgorithmFaultError if the algorithm writes to a message in this execution
- */
-function requireUnmodifiedMessages(simulator: Simulator, execution: Execution): void {
-  requireNoFault(simulator.of(simulator.algorithm).run(execution));
 }
 
 function explainFound(

@@ -2,7 +2,6 @@ import type { Execution } from '../../../../kernel/model/execution.js';
 import type { Forge } from '../../../../model/failures/adversary.js';
 import type { AlgorithmExecutionFault } from '../../../../model/failures/failure-kind.js';
 import type { Fates } from '../../../../model/failures/fate.js';
-import type { Algorithm } from '../../algorithm/algorithm.js';
 import type { Counterexample, Problem, Validity } from '../../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import type { HexagonRun } from './byzantine/hexagon.js';
@@ -54,11 +53,6 @@ export interface ForgingRules {
   readonly forge: Forge;
   /** Whether a correct process's signature can only be copied. */
   readonly isSigned: boolean;
-  /**
-   * What a process can send in addition to the messages of a search's `Repertoire`.
-   * @throws AlgorithmFaultError
-   */
-  declared(algorithm: Algorithm, process: number, round: number): readonly unknown[];
 }
 
 /** A lazy list of executions. */

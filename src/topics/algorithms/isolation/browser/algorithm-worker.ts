@@ -55,10 +55,7 @@ export async function performTask({ task, timeout }: AlgorithmInput): Promise<Ta
   // Our own start-up time does not count towards the limit.
   post({ kind: 'alive' });
   const changedBuiltIn = watchBuiltIns();
-  const { cells } = Recorder.sized(largestModel(job));
-  const recorder = new ReportingRecorder(cells, (searched, current) =>
-    post({ kind: 'report', report: { searched, current } }),
-  );
+  const recorder = new ReportingRecorder(Recorder.sized(largestModel(job)).cells);
   const loaded = await loadTask(task, new Map(), {
     ...DEFAULT_OPTIONS,
     timeout,
@@ -75,8 +72,6 @@ const FIRST_CALLS_REPORTED = 2000;
 /** Milliseconds between later progress reports. */
 const REPORT_INTERVAL_MS = 50;
 
-type OnProgress = (searched: SearchProgress, current: CurrentCall | undefined) => void;
-
 /**
  * Reports the simulator's progress to another thread. A page has no shared memory and messages are
  * expensive, so later calls are not reported individually.
@@ -84,13 +79,6 @@ type OnProgress = (searched: SearchProgress, current: CurrentCall | undefined) =
 class ReportingRecorder extends Recorder {
   #reportCount = 0;
   #lastReportTime = 0;
-
-  constructor(
-    cells: Int32Array,
-    readonly onProgress: OnProgress,
-  ) {
-    super(cells);
-  }
 
   override begin(execution: Execution): void {
     super.begin(execution);
@@ -106,7 +94,7 @@ class ReportingRecorder extends Recorder {
     super.enter(called, process, round);
     if (this.#reportCount >= FIRST_CALLS_REPORTED) return;
     this.#reportCount++;
-    this.onProgress(this.begun, this.current);
+    post({ kind: 'report', report: { searched: this.begun, current: this.current } });
   }
 
   /** Restarts the supervisor's time limit, while the algorithm's loader enforces its own. */
@@ -114,10 +102,8 @@ class ReportingRecorder extends Recorder {
     const now = performance.now();
     if (now - this.#lastReportTime < REPORT_INTERVAL_MS) return;
     this.#lastReportTime = now;
-    this.onProgress(
-      this.begun,
-      this.#reportCount < FIRST_CALLS_REPORTED ? this.current : undefined,
-    );
+    const current = this.#reportCount < FIRST_CALLS_REPORTED ? this.current : undefined;
+    post({ kind: 'report', report: { searched: this.begun, current } });
   }
 
   #reportIfDue(): void {

@@ -4,7 +4,6 @@ import { executionFault } from '../../../../../model/failures/execution-fault.js
 import { possibleFates } from '../../../../../model/failures/possible-fates.js';
 import { NO_FAILURES, RELIABLE } from '../benign.js';
 import type { AdversaryRules, Caveats } from '../rules.js';
-import { declaredMessages } from './declared-messages.js';
 import { refuteOnHexagon } from './hexagon.js';
 import { randomAttacks } from './random-attacks.js';
 
@@ -21,8 +20,6 @@ export function byzantineAdversary(model: Model): AdversaryRules {
     forging: {
       forge: forgeOf(model),
       isSigned: hasSignatures(model),
-      declared: (algorithm, process, round) =>
-        declaredMessages({ algorithm, model }, process, round),
     },
     ...(n >= 2 && n <= 3 * f && !hasSignatures(model) && { impossibility: refuteOnHexagon }),
     defaults: { validity: 'unanimous', ignoresFaultyInputs: true },

@@ -8,14 +8,17 @@ import type { Model } from '../../../../../kernel/model/model.js';
 import { forgeOf, forgeriesIn } from '../../../../../model/failures/adversary.js';
 import type { Work } from '../../../../../support/work.js';
 import type { Algorithm } from '../../../algorithm/algorithm.js';
+import { COINS, withCoin } from '../../../algorithm/coin.js';
 import { formsText } from '../../../algorithm/messages/texts.js';
 import type { RunSetting } from '../../../algorithm/setting.js';
+import { modelOf } from '../../../algorithm/setting-model.js';
+import { adapted } from '../../runtime/guarded.js';
+import { languageOf } from '../../runtime/language.js';
 import { readMessage, termOf } from '../../runtime/message-text.js';
 import type { Recorder } from '../../runtime/recorder.js';
-import type { Simulator } from '../../runtime/simulator/simulator.js';
+import { Simulator } from '../../runtime/simulator/simulator.js';
 import { declaredMessages } from './declared-messages.js';
 import { Attacker } from './random-attacks.js';
-import { sideSimulator } from './side-simulator.js';
 
 /** A forged message that no correct process was seen to send in its round, even in parts. */
 export interface IllFormedMessage {
@@ -52,8 +55,16 @@ export function* checkForms(
   setting: RunSetting,
   recorder?: Recorder,
 ): Work<FormCheck> {
-  const simulator = sideSimulator(algorithm, { ...setting, forge: 'well-formed' }, recorder);
-  if (!simulator) return { kind: 'forms', illFormed: [] };
+  const adaptedAlgorithm = adapted(algorithm, setting);
+  const model = modelOf(adaptedAlgorithm, { ...setting, forge: 'well-formed' });
+  if ('kind' in model) return { kind: 'forms', illFormed: [] };
+
+  // These runs only add a note, so module state, such as a count of bad messages, is not watched.
+  const { code } = languageOf(adaptedAlgorithm);
+  if (code.kind === 'external') code.prepare({ assumeStateless: true });
+  const algorithmWithCoin = withCoin(adaptedAlgorithm, () => setting.coin ?? COINS[0]);
+  const simulator = new Simulator(algorithmWithCoin, model, recorder, { unchecked: 'waived' });
+
   const attacker = new Attacker(simulator, 1);
   const formsIn = (round: number) => attacker.scripts.formsIn(round);
   let suspects = undeclaredIn(simulator, execution);
@@ -65,7 +76,7 @@ export function* checkForms(
     yield i;
   }
   const illFormed = suspects.map(({ process, round, text }) => {
-    return { process, round, text, expected: formsText(formsIn(round), simulator.model.n) };
+    return { process, round, text, expected: formsText(formsIn(round), model.n) };
   });
   return { kind: 'forms', illFormed };
 }

@@ -12,6 +12,7 @@ import { Forms } from '../../../algorithm/messages/forms.js';
 import { mixturesOf } from '../../../algorithm/messages/mixtures.js';
 import { type SigningPower, unforgeableIn } from '../../../algorithm/messages/signatures.js';
 import { isSendable, type MessageTerm } from '../../../algorithm/messages/term.js';
+import { declaredMessages } from '../../adversary/byzantine/declared-messages.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { SearchSpace } from '../products/space.js';
 import type { RoundSample } from './round-sample.js';
@@ -225,8 +226,8 @@ export class Menus {
 
   /** A process's menu. With `power`, it omits messages with a signature that cannot be forged. */
   #menuOf(process: number, mixtures: readonly number[], power?: SigningPower): readonly number[] {
-    const { tables, adversary, repertoire } = this.space;
-    const declared = adversary.forging!.declared(tables.algorithm, process, this.round);
+    const { tables, repertoire } = this.space;
+    const declared = declaredMessages(tables, process, this.round);
     const all = new Set([
       ...this.own()[process]!,
       ...declared.map((message) => tables.numberOfMessage(message)),

@@ -10,6 +10,7 @@ import { opaqueFieldIn } from '../../../algorithm/messages/signatures.js';
 import type { MessageTerm } from '../../../algorithm/messages/term.js';
 import { formsText, termText } from '../../../algorithm/messages/texts.js';
 import { adversaryOf } from '../../adversary/adversaries.js';
+import { declaredMessages } from '../../adversary/byzantine/declared-messages.js';
 import { languageOf } from '../../runtime/language.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import type { Menus } from './menus.js';
@@ -99,10 +100,10 @@ function forgedRound(menus: Menus): ForgedRound {
 function firstUncovered(searched: readonly Menus[]): ForgeryScope['uncovered'] {
   for (const menus of searched) {
     const { round, space } = menus;
-    const { tables, adversary } = space;
-    const declared = adversary
-      .forging!.declared(tables.algorithm, 0, round)
-      .map((it) => tables.termOf(tables.numberOfMessage(it)).key);
+    const { tables } = space;
+    const declared = declaredMessages(tables, 0, round).map(
+      (it) => tables.termOf(tables.numberOfMessage(it)).key,
+    );
     const damaged = damagedSamples(menus, 0).filter(
       (it) => !menus.forms().includes(it) && !declared.includes(it.key),
     );
