@@ -112,9 +112,9 @@ export function valueKey(value: unknown): string {
 /** Maximum number of characters of a decision to show. */
 const MAX_TEXT_LENGTH = 60;
 
-/** A decided value on one line, or `otherwise` if there is none. */
-export function valueText(value: unknown, otherwise = 'nothing'): string {
-  if (value === undefined) return otherwise;
+/** A decided value on one line, or "nothing" if there is none. */
+export function valueText(value: unknown): string {
+  if (value === undefined) return 'nothing';
   // A value from another language is stored as its text.
   const { $text } = Object(value);
   return safeSnippet(() => (typeof $text === 'string' ? $text : writeData(value)), MAX_TEXT_LENGTH);

@@ -25,8 +25,6 @@ export interface ProgramExit {
   readonly code?: number | null;
   readonly signal?: string | null;
   readonly error?: string;
-  /** The end of its standard error. */
-  readonly stderr: string;
 }
 
 export interface RelayInput {

@@ -15,8 +15,8 @@ import { spawnGuarded } from './spawn-guarded.js';
 
 /* The thread that owns the child processes on behalf of `Program`, whose own thread blocks. */
 
-/** Maximum number of characters of standard error to forward, and to keep for an error message. */
-const [MAX_FORWARDED, MAX_KEPT] = [1 << 20, 1 << 12];
+/** Maximum number of characters of standard error to forward. */
+const MAX_FORWARDED = 1 << 20;
 /** A program with this many unread characters has to wait, so endless output takes no memory. */
 const MAX_UNREAD = 1 << 22;
 /** How long to wait for the output of a process whose children keep its pipes open. */
@@ -31,7 +31,7 @@ parentPort!.on('message', (input: RelayInput) => {
     start(input);
   } catch (error) {
     // Node throws for some commands that cannot be started, and emits an error for others.
-    post(input, { exit: { error: (error as Error).message, stderr: '' } });
+    post(input, { exit: { error: (error as Error).message } });
   }
 });
 
@@ -85,9 +85,8 @@ function decodeChunk(
 function start(input: RelayInput): void {
   const { port, pid } = input;
   const { progress, isStrict, ...launch } = input.launch;
-  let [forwarded, stderr] = [0, ''];
-  const postExit = (how: Omit<ProgramExit, 'stderr'>): void =>
-    post(input, { exit: { ...how, stderr } });
+  let forwarded = 0;
+  const postExit = (exit: ProgramExit): void => post(input, { exit });
   const child = process.platform === 'win32' ? spawnOnWindows(launch) : spawnGuarded(launch);
   Atomics.store(pid, 0, child.pid ?? 0);
   child.on('exit', () => Atomics.store(pid, 0, 0));
@@ -97,7 +96,6 @@ function start(input: RelayInput): void {
   child.stdin.on('error', () => undefined);
   forwardOutput(input, child.stdout);
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr = (stderr + text).slice(-MAX_KEPT);
     if (forwarded < MAX_FORWARDED) post(input, { stderr: text });
     forwarded += text.length;
   });
