@@ -5,12 +5,12 @@
  */
 
 import type { Work } from '../../../../support/work.js';
-import type { MisbehaviourFault } from '../../algorithm/fault.js';
+import type { AlgorithmFault, MisbehaviourFault } from '../../algorithm/fault.js';
 import { counterexample } from '../../algorithm/property.js';
 import { Attacker } from '../../engine/adversary/byzantine/random-attacks.js';
 import { affordableSample } from '../../engine/adversary/executions/sample.js';
-import { shrink, shrinkExecution } from '../../engine/counterexample/shrink.js';
-import type { Simulator } from '../../engine/runtime/simulator/simulator.js';
+import { shrink } from '../../engine/counterexample/shrink.js';
+import { shrinkFault } from '../../engine/counterexample/simplest-fault.js';
 import { runRecordingSent } from '../../engine/runtime/simulator/watched.js';
 import type { MalformedAttack } from './follow-up-results.js';
 import type { StageSubject } from './subject.js';
@@ -31,7 +31,8 @@ export function* attackWithMalformed({
   for (let i = 0; i < Math.min(LIMITS.attacks, affordableSample(simulator.model)); i++) {
     const { execution, trial } = attacker.attack(i % 8 === 0 ? 'own' : 'malformed');
     yield i;
-    if (trial.kind === 'faulty') invalid ??= invalidIn(simulator, execution, trial.fault);
+    if (trial.kind === 'faulty' && isInvalidDecision(trial.fault))
+      invalid ??= shrinkFault(simulator, execution, isInvalidDecision, LIMITS.shrinking);
     const rerun =
       trial.kind === 'ran' &&
       counterexample({ ...trial, execution }, problem) &&
@@ -44,20 +45,6 @@ export function* attackWithMalformed({
   return invalid && { fault: invalid };
 }
 
-/** The simplest execution with an invalid decision, if that is the fault. */
-function invalidIn(
-  simulator: Simulator,
-  execution: InvalidDecision['execution'],
-  { code }: MisbehaviourFault,
-): InvalidDecision | undefined {
-  const faultIn = (it: typeof execution) => {
-    const trial = simulator.observe(it);
-    return trial.kind === 'faulty' && trial.fault.code === 'algorithm.decision'
-      ? trial.fault
-      : undefined;
-  };
-  if (code !== 'algorithm.decision') return undefined;
-  return faultIn(
-    shrinkExecution(simulator, execution, (it) => faultIn(it) !== undefined, LIMITS.shrinking),
-  );
+function isInvalidDecision(fault: AlgorithmFault): fault is InvalidDecision {
+  return fault.code === 'algorithm.decision';
 }

@@ -1,5 +1,5 @@
 import type { Execution } from '../../../../kernel/model/execution.js';
-import type { AlgorithmFault } from '../../algorithm/fault.js';
+import type { AlgorithmFault, ThrownFault } from '../../algorithm/fault.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { shrinkExecution } from './shrink.js';
 
@@ -10,17 +10,25 @@ export function simplestFault(
   limit: number,
 ): AlgorithmFault {
   if (fault.code !== 'algorithm.threw') return fault;
-  const sameIn = (execution: Execution) => {
-    const trial = simulator.observe(execution);
-    const trialFault = trial.kind === 'faulty' ? trial.fault : undefined;
-    return trialFault?.code === fault.code && placeOf(trialFault) === placeOf(fault)
-      ? trialFault
-      : undefined;
-  };
-  const stillThrows = (execution: Execution) => sameIn(execution) !== undefined;
-  return sameIn(shrinkExecution(simulator, fault.execution, stillThrows, limit)) ?? fault;
+  const isSame = (other: AlgorithmFault): other is ThrownFault =>
+    other.code === fault.code && placeOf(other) === placeOf(fault);
+  return shrinkFault(simulator, fault.execution, isSame, limit) ?? fault;
 }
 
-function placeOf({ call, stack, error }: AlgorithmFault & { code: 'algorithm.threw' }): string {
+/** Shrinks an execution while it has a matching fault, and returns the fault in the result. */
+export function shrinkFault<Fault extends AlgorithmFault>(
+  simulator: Simulator,
+  execution: Execution,
+  matches: (fault: AlgorithmFault) => fault is Fault,
+  limit: number,
+): Fault | undefined {
+  const faultIn = (other: Execution): Fault | undefined => {
+    const trial = simulator.observe(other);
+    return trial.kind === 'faulty' && matches(trial.fault) ? trial.fault : undefined;
+  };
+  return faultIn(shrinkExecution(simulator, execution, (it) => faultIn(it) !== undefined, limit));
+}
+
+function placeOf({ call, stack, error }: ThrownFault): string {
   return `${call.function} ${stack?.[0] ?? error}`;
 }
