@@ -82,7 +82,8 @@ export function modelOf(
     ...(customProperty !== undefined && { customProperty }),
     ...(stated && { statedProblem: stated }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
-    ...nameFields(setting, hasOwnPredicate),
+    ...(setting.valueNames && { valueNames: setting.valueNames }),
+    ...(hasOwnPredicate && { keepsNames: true as const }),
     ...(setting.reading && { reading: setting.reading }),
   };
   const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);
@@ -147,11 +148,4 @@ function ownRounds(algorithm: Algorithm, n: number, f: number): number | Algorit
       error instanceof ReturnedPromise ? error.message : `an exception: ${describe(error)}`;
     return { code: 'algorithm.rounds', found };
   }
-}
-
-function nameFields(
-  { valueNames }: Setting,
-  hasOwnPredicate: boolean,
-): Pick<AlgorithmModel, 'valueNames' | 'keepsNames'> {
-  return { ...(valueNames && { valueNames }), ...(hasOwnPredicate && { keepsNames: true }) };
 }

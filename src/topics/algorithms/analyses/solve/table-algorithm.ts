@@ -4,13 +4,8 @@ import { NO_VIEW } from '../../../../similarity/problem-search/execution-table.j
 import type { DecisionTable } from '../../../../similarity/problem-search/search.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 
-/** An algorithm, and an ES module that has the same code. */
-interface WrittenAlgorithm {
-  readonly algorithm: Algorithm;
-  readonly module: string;
-}
-
-export function tableAlgorithm(table: DecisionTable): WrittenAlgorithm {
+/** Returns the algorithm, and an ES module that has the same code. */
+export function tableAlgorithm(table: DecisionTable): { algorithm: Algorithm; module: string } {
   const code = codeOf(table);
   // The code that is proven is the code that the user gets.
   const algorithm = new Function(`${code}return algorithm;`)() as Algorithm;

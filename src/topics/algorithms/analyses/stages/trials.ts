@@ -65,10 +65,8 @@ export function countTrials(
   asked: Problem,
   { count, seed }: Coins,
 ): { readonly kind: 'passed'; readonly trials?: ChainTrials } | Unfit {
-  const [coins, problem] = [
-    { count, seed },
-    { ...asked, properties: CONSENSUS.properties },
-  ];
+  const coins = { count, seed };
+  const problem = { ...asked, properties: CONSENSUS.properties };
   if (whyProofDoesNotApply(simulator.algorithm.name, simulator.model, problem.agreement))
     return { kind: 'passed' };
   if (problem.agreement > 1) return { kind: 'unfit', reason: 'k-set agreement has no chain' };
