@@ -7,7 +7,7 @@ import { AlgorithmFaultError } from '../algorithm/fault.js';
 import { guarded } from '../engine/runtime/guarded.js';
 import { postToSupervisor } from '../isolation/browser/supervisor.js';
 import { builtInModule } from '../isolation/load/built-in-modules.js';
-import { chooseAlgorithm } from '../isolation/load/choose-algorithm.js';
+import { algorithmIn } from '../isolation/load/choose-algorithm.js';
 import { type ModuleFactory, runModules } from '../isolation/load/link.js';
 import type { AlgorithmSubject } from './place.js';
 import { QUESTIONS } from './questions.js';
@@ -58,7 +58,5 @@ function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algori
   const exports = runModules(modules, MODULES, (name) =>
     builtInModule(name, { always, sometimes, bundled }),
   );
-  const choice = chooseAlgorithm(exports, exported, modules[0].file);
-  if ('reason' in choice) throw new Error(choice.reason);
-  return choice.algorithm;
+  return algorithmIn(exports, exported, modules[0].file);
 }

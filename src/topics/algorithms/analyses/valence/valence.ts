@@ -14,7 +14,7 @@ import { allInputs } from '../../../../model/failures/every-execution.js';
 import type { AlgorithmExecutionFault } from '../../../../model/failures/failure-kind.js';
 import { mayCrashMidway } from '../../../../model/failures/fate.js';
 import { provableRounds } from '../../../../similarity/generate/provable.js';
-import { LimitReached, runToEnd, type Work } from '../../../../support/work.js';
+import { LimitReached, runToEnd, type Work, withinLimit } from '../../../../support/work.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { COINS, checkedCoin } from '../../algorithm/coin.js';
 import { catchFault, faultWithCoin, outcomeOf, type Unjudged } from '../../algorithm/fault.js';
@@ -113,15 +113,12 @@ export function* valenceInSteps(
 
   function* job(given: Simulator): Work<ValenceResult> {
     const simulator = given.withCoin(() => coin);
-    try {
-      const found = yield* catchFault(valencesIn(simulator, request));
-      if (found.kind === 'valences') return { ...found, ...(coin !== undefined && { coin }) };
-      // The algorithm misbehaved. If it threw, try up to 1000 executions to find a simpler case.
-      return faultWithCoin({ ...found, fault: simplestFault(simulator, found.fault, 1000) }, coin);
-    } catch (error) {
-      if (!(error instanceof LimitReached)) throw error;
+    const found = yield* withinLimit(catchFault(valencesIn(simulator, request)));
+    if (found instanceof LimitReached)
       return { kind: 'no-valences', model: given.model, because: 'limit' };
-    }
+    if (found.kind === 'valences') return { ...found, ...(coin !== undefined && { coin }) };
+    // The algorithm misbehaved. If it threw, try up to 1000 executions to find a simpler case.
+    return faultWithCoin({ ...found, fault: simplestFault(simulator, found.fault, 1000) }, coin);
   }
 }
 

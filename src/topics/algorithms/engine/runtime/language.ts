@@ -24,7 +24,7 @@ export interface Language {
   /** The work of one call in a search, in the units of a `WorkMeter`. */
   readonly callCost: number;
   /** Present if a search should send many steps per round trip. */
-  readonly batched: BatchedSteps | undefined;
+  readonly batched?: BatchedSteps;
   /** Present if whole histories should be sent in batches, to check a search's steps. */
   readonly playHistories?: PlayHistories | undefined;
   readonly code: ModuleCode | ExternalCode;
@@ -65,7 +65,6 @@ export function javaScript(code: Omit<ModuleCode, 'kind'>, tested?: TestedCode):
     states: 'objects',
     messages: PLAIN_DATA,
     callCost: COST.call,
-    batched: undefined,
     code: { kind: 'module', ...code },
     tested,
   };

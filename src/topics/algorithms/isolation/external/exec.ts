@@ -88,7 +88,7 @@ const OPAQUE_MESSAGES: MessageStructure = {
   open: (line) => ({ kind: 'leaf', identity: String(line), text: LINE_TEXT.write(String(line)) }),
 };
 
-const PROGRAM = { messages: OPAQUE_MESSAGES, callCost: COST.programCall, batched: undefined };
+const PROGRAM = { messages: OPAQUE_MESSAGES, callCost: COST.programCall };
 
 function setupOf(
   session: ExecSession,

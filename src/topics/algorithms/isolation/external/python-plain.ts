@@ -108,7 +108,6 @@ function registerAdapter(
     states: 'histories',
     messages: messageStructureOf(loaded),
     callCost: COST.programCall,
-    batched: undefined,
     playHistories,
     code: { kind: 'external', prepare: () => ({}) },
   });

@@ -59,7 +59,6 @@ const OUTPUT_HIDDEN_NOTE =
  * in `sameview_driver/`, which calls the user's class on request.
  */
 export class PythonSession {
-  readonly #host: PythonHost;
   readonly #interpreter: PythonInterpreter;
   readonly #replies = new Map<string, PythonReply>();
   #printedLines = 0;
@@ -72,11 +71,10 @@ export class PythonSession {
 
   /** @throws AlgorithmFaultError if there is no interpreter */
   constructor(
-    host: PythonHost,
+    readonly host: PythonHost,
     readonly options: ExternalOptions,
     hashSeed = 0,
   ) {
-    this.#host = host;
     this.#interpreter = host.start(hashSeed, (text) => this.#print(text));
   }
 
@@ -171,7 +169,7 @@ export class PythonSession {
     if (linesLeft < 0 || this.isQuiet) return;
     const lines = text.split(/(?<=\n)/);
     this.#printedLines += lines.length;
-    this.#host.print(
+    this.host.print(
       lines.slice(0, linesLeft).join('') + (lines.length > linesLeft ? OUTPUT_HIDDEN_NOTE : ''),
     );
   }

@@ -3,9 +3,9 @@ import { byzantineIn, type Forgery, forgeriesIn } from '../../../../model/failur
 import type { SentMessage } from '../../../../model/failures/delivery.js';
 import { groupBy } from '../../../../support/collections/groups.js';
 import { count } from '../../../../support/text/count.js';
-import { visible } from '../../../../support/text/escape.js';
 import { list, processRanges } from '../../../../support/text/list.js';
 import { type Names, processName } from '../../../../support/text/names.js';
+import { safeSnippet } from '../../algorithm/describe.js';
 
 /** Limits on the sentences, the different messages and receiver ranges in one, and message text. */
 const LIMITS = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
@@ -84,8 +84,6 @@ function receiversText(processes: readonly number[], names: Names): string {
 
 function content(text: string | undefined): string {
   if (text === undefined) return 'nothing';
-  const shown = visible(
-    text.length > LIMITS.characters ? `${text.slice(0, LIMITS.characters)}…` : text,
-  );
+  const shown = safeSnippet(() => text, LIMITS.characters);
   return shown.includes("'") ? `"${shown}"` : `'${shown}'`;
 }
