@@ -41,34 +41,30 @@ export function searchByImpossibility({ simulator, problem }: StageSubject): Sta
 }
 
 /**
- * Follows the lower bound's proof, which only covers agreement, validity and termination.
+ * Runs an algorithm in the executions where the lower bound's proof says that it must fail: along
+ * the chain, or in the simplices for k-set agreement. The proof only covers agreement, validity and
+ * termination.
  * @param samples how many decisions along the chain to report
  * @throws AlgorithmFaultError
  */
 export function searchChain({ simulator, problem }: StageSubject, samples?: number): StageResult {
-  const caught = refuteAlongProof(simulator, problem);
+  const { algorithm, model } = simulator;
+  const reason = whyProofDoesNotApply(algorithm.name, model, problem.agreement);
+  if (reason !== undefined) return { kind: 'unfit', reason };
+
+  const consensus = { ...problem, properties: CONSENSUS.properties };
+  const caught =
+    problem.agreement > 1
+      ? refuteInSimplices(simulator, consensus)
+      : tippingPoint(simulator, textbook(model), consensus);
   if ('reason' in caught) return caught;
-  const { runs, model } = simulator;
+
+  const { runs } = simulator;
   const along = samples !== undefined && {
     samples: samplesAlong(simulator, textbook(model), samples),
   };
   const found = { method: 'proof', tipping: caught.tipping, ...along } as const;
   return { kind: 'violated', counterexample: caught.counterexample, found, runs };
-}
-
-/**
- * Runs an algorithm in the executions where the lower bound's proof says that it must fail: along
- * the chain, or in the simplices for k-set agreement.
- * @throws AlgorithmFaultError
- */
-function refuteAlongProof(simulator: Simulator, problem: Problem): FailurePoint | Unfit {
-  const { algorithm, model } = simulator;
-  const reason = whyProofDoesNotApply(algorithm.name, model, problem.agreement);
-  if (reason !== undefined) return { kind: 'unfit', reason };
-  const consensus = { ...problem, properties: CONSENSUS.properties };
-  return problem.agreement > 1
-    ? refuteInSimplices(simulator, consensus)
-    : tippingPoint(simulator, textbook(model), consensus);
 }
 
 /** Why the proof does not apply to this model, or undefined if it does. */

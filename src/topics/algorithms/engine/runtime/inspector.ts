@@ -2,7 +2,6 @@ import type { Debugger, Runtime, Session } from 'node:inspector';
 
 /** One lexical scope of a function. `object` holds its variables by name. */
 export interface ClosureScope {
-  readonly description: string;
   readonly object: Readonly<Record<string, unknown>>;
 }
 
