@@ -1,6 +1,6 @@
 import { knownSum } from '../../grading/gradebook.js';
 import { pointsIn } from '../../points.js';
-import { type ComputedCell, type ComputedScore, commentHash } from './computed-cell.js';
+import { type ComputedScore, commentHash } from './computed-cell.js';
 import type { Baseline, EarlierRow } from './earlier-table.js';
 import { isSavedFormOf } from './saved-text.js';
 
@@ -13,10 +13,7 @@ export interface RowEdits {
 }
 
 /** What today's run has computed for the row's student. */
-export interface FreshResult extends Omit<ComputedCell, 'parts'> {
-  readonly parts: ReadonlyMap<string, ComputedScore>;
-  readonly comment: string;
-}
+export type FreshResult = Omit<Baseline, 'entries'>;
 
 /**
  * Compares a row with what was computed for it. Where that is unknown, each difference from the
