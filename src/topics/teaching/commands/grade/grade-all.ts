@@ -21,50 +21,16 @@ interface RunOptions {
  * Grades a class and shows the progress. Algorithms are tested on all cores.
  * @throws CommandError if there are algorithms that may not be run
  */
-export function gradeAll(
-  context: Context,
-  assignment: Assignment,
-  submissions: ClassSubmissions,
-  options: RunOptions,
-): Promise<Gradebook> {
-  return assignment.parts.some(isAlgorithmPart)
-    ? gradeWithTester(context, assignment, submissions, options)
-    : gradeWithProgress(context, assignment, submissions);
-}
-
-async function gradeWithProgress(
-  context: Context,
-  assignment: Assignment,
-  submissions: ClassSubmissions,
-): Promise<Gradebook> {
-  const task: { doing: string; unit: string; total?: number } = {
-    doing: 'graded',
-    unit: 'students',
-  };
-  const onSeated = (students: number): void => {
-    task.total = students;
-  };
-  // `gradeClass` yields only between students, so this updates the same line during an answer.
-  const supervisor = new Supervisor(context, task);
-  const onProgress = async (graded: number): Promise<void> => {
-    if (supervisor.isDue) await supervisor.checkIn(graded);
-  };
-
-  try {
-    const work = gradeClass(assignment, { ...submissions, onSeated, onProgress });
-    return await perform(context, task, work);
-  } finally {
-    await supervisor.end();
-  }
-}
-
-/** Sets up what runs the students' programs, grades the class, and waits for them to stop. */
-async function gradeWithTester(
+export async function gradeAll(
   context: Context,
   assignment: Assignment,
   submissions: ClassSubmissions,
   { sheet, trust, python, names }: RunOptions,
 ): Promise<Gradebook> {
+  if (!assignment.parts.some(isAlgorithmPart)) {
+    return gradeWithProgress(context, assignment, submissions);
+  }
+
   if (!trust)
     throw usageError(
       "grading an algorithm runs the students' code with your permissions, and it is not sandboxed",
@@ -92,6 +58,32 @@ async function gradeWithTester(
   } finally {
     await Promise.allSettled(running);
     await release();
+  }
+}
+
+async function gradeWithProgress(
+  context: Context,
+  assignment: Assignment,
+  submissions: ClassSubmissions,
+): Promise<Gradebook> {
+  const task: { doing: string; unit: string; total?: number } = {
+    doing: 'graded',
+    unit: 'students',
+  };
+  const onSeated = (students: number): void => {
+    task.total = students;
+  };
+  // `gradeClass` yields only between students, so this updates the same line during an answer.
+  const supervisor = new Supervisor(context, task);
+  const onProgress = async (graded: number): Promise<void> => {
+    if (supervisor.isDue) await supervisor.checkIn(graded);
+  };
+
+  try {
+    const work = gradeClass(assignment, { ...submissions, onSeated, onProgress });
+    return await perform(context, task, work);
+  } finally {
+    await supervisor.end();
   }
 }
 

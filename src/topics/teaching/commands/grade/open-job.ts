@@ -48,12 +48,8 @@ async function fileTasks(
   path: string,
   options: GradeOptions & AssignmentOptions,
 ): Promise<GradedTasks> {
-  const { partial, points, ...others } = options;
   const saved = await readAssignmentFile(context, path);
-  const { file, scoring, note } = await rescore(context, path, saved, {
-    partial,
-    points,
-    single: options.single,
-  });
+  const { file, scoring, note } = await rescore(context, path, saved, options);
+  const { partial: _partial, points: _points, ...others } = options;
   return { list: savedTaskList(context, path, file, others), scoring, note };
 }

@@ -6,6 +6,7 @@ import {
   reasonOf,
   unreadable,
 } from '../../../../commands/framework/host/files.js';
+import { isHidden } from '../../../../commands/framework/input/walk.js';
 import { GrowingBuffer } from '../../../../support/input/bytes.js';
 import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
 import { grouped } from '../../../../support/text/count.js';
@@ -155,10 +156,6 @@ function tooLarge(size: number): Invalid | undefined {
   if (size <= MAX_BYTES) return undefined;
   const limit = `the limit is ${grouped(MAX_BYTES)}`;
   return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes, but ${limit}`);
-}
-
-function isHidden(name: string): boolean {
-  return name.startsWith('.');
 }
 
 /** True for the temporary and backup files that operating systems and tools create. */

@@ -65,47 +65,39 @@ function isInnerArchive(archive: Buffer, offsets: readonly number[]): boolean {
   return isEntry(0) && offsets.every((offset) => offset > 0 && isEntry(offset));
 }
 
-/** Copies only the fields that are needed, because an entry of zip.js takes several kilobytes. */
 function entryOf(archive: Buffer, entry: Entry): ZipEntry {
-  const { offset, encrypted, compressionMethod, compressedSize, uncompressedSize, crc32 } = entry;
-  const content = { offset, encrypted, compressionMethod, compressedSize, uncompressedSize, crc32 };
   return {
     ...entryName(entry),
     isLink: entry.symlink,
-    size: uncompressedSize,
+    size: entry.uncompressedSize,
     time: timeOf(Number(entry.rawLastModDate)),
-    unpack: () => unpack(archive, content),
+    unpack: unpackerOf(archive, entry),
   };
-}
-
-/** Where an entry's content is, and how it was packed. */
-interface PackedContent {
-  readonly offset: number;
-  readonly encrypted: boolean;
-  readonly compressionMethod: number;
-  readonly compressedSize: number;
-  readonly uncompressedSize: number;
-  readonly crc32: number | undefined;
 }
 
 const STORED = 0;
 const DEFLATED = 8;
 
-function unpack(archive: Buffer, content: PackedContent): Uint8Array {
-  const { offset, compressionMethod: method, uncompressedSize: size } = content;
-  if (content.encrypted) throw new Error('the file is encrypted');
-  if (method !== STORED && method !== DEFLATED) throw new Error('unsupported compression method');
-  if (!hasSignature(archive, offset, LOCAL_HEADER)) throw new Error('the file has no header');
+/** The result keeps only a few fields, because an entry of zip.js takes several kilobytes. */
+function unpackerOf(archive: Buffer, entry: Entry): ZipEntry['unpack'] {
+  const { offset, encrypted, compressionMethod: method, crc32: checksum } = entry;
+  const { compressedSize, uncompressedSize: size } = entry;
+  return () => {
+    if (encrypted) throw new Error('the file is encrypted');
+    if (method !== STORED && method !== DEFLATED) throw new Error('unsupported compression method');
+    if (!hasSignature(archive, offset, LOCAL_HEADER)) throw new Error('the file has no header');
 
-  // The header ends with the lengths of the name and the extra fields, which precede the content.
-  const start = offset + 30 + archive.readUInt16LE(offset + 26) + archive.readUInt16LE(offset + 28);
-  const packed = archive.subarray(start, start + content.compressedSize);
-  const bytes =
-    method === STORED ? packed : inflateRawSync(packed, { maxOutputLength: Math.max(1, size) });
-  if (bytes.length !== size || crc32.buf(bytes) >>> 0 !== content.crc32) {
-    throw new Error('the file does not match its checksum');
-  }
-  return bytes;
+    // The header ends with the lengths of the name and the extra fields, which precede the content.
+    const start =
+      offset + 30 + archive.readUInt16LE(offset + 26) + archive.readUInt16LE(offset + 28);
+    const packed = archive.subarray(start, start + compressedSize);
+    const bytes =
+      method === STORED ? packed : inflateRawSync(packed, { maxOutputLength: Math.max(1, size) });
+    if (bytes.length !== size || crc32.buf(bytes) >>> 0 !== checksum) {
+      throw new Error('the file does not match its checksum');
+    }
+    return bytes;
+  };
 }
 
 /**
