@@ -12,17 +12,6 @@ export interface HandoutRoster {
   readonly toSave: Roster | undefined;
 }
 
-/** What the saved roster means for this run. */
-type SavedRoster =
-  /** `--roster` names the saved roster itself. */
-  | { readonly kind: 'source' }
-  /** The assignment file names it, so it also keeps the students who have left the class. */
-  | { readonly kind: 'required'; readonly earlier: Roster }
-  /** An earlier run has left it, and its variants still apply. */
-  | { readonly kind: 'leftover'; readonly earlier: Roster }
-  /** There are no variants to keep. */
-  | { readonly kind: 'none' };
-
 /**
  * Reads the class listed in the `--roster` file. Students keep the variants that the saved roster
  * at `savedPath` gives them.
@@ -41,26 +30,15 @@ export async function readHandoutRoster(
     resolve(files.directory, savedPath) === resolve(files.directory, source);
   const table = await readTableFile(files, source, { mayBeReplaced: isSource });
   const fresh = throwIfInvalid(rosterOf(table, variants), source);
-  const withVariantsOf = (earlier: Roster): Roster =>
-    throwIfInvalid(rosterOf(table, variants, earlier), source);
+  if (isSource) return { roster: fresh, toSave: fresh.isSettled ? undefined : fresh };
 
-  const saved: SavedRoster = isSource
-    ? { kind: 'source' }
-    : await findSavedRoster(files, choice, savedPath, fresh);
-  switch (saved.kind) {
-    case 'source':
-      return { roster: fresh, toSave: fresh.isSettled ? undefined : fresh };
-    case 'required': {
-      const roster = withVariantsOf(saved.earlier);
-      return { roster, toSave: mergedRoster(saved.earlier, roster) };
-    }
-    case 'leftover': {
-      const roster = withVariantsOf(saved.earlier);
-      return { roster, toSave: roster };
-    }
-    case 'none':
-      return { roster: fresh, toSave: fresh };
-  }
+  const earlier = await findSavedRoster(files, choice, savedPath, fresh);
+  if (earlier === undefined) return { roster: fresh, toSave: fresh };
+
+  const roster = throwIfInvalid(rosterOf(table, variants, earlier), source);
+  // The roster that an assignment file names also keeps the students who have left the class.
+  const keepsFormerStudents = choice.savedRoster !== undefined;
+  return { roster, toSave: keepsFormerStudents ? mergedRoster(earlier, roster) : roster };
 }
 
 /**
@@ -72,18 +50,18 @@ async function findSavedRoster(
   { savedRoster, variants }: RosterChoice,
   path: string | undefined,
   fresh: Roster,
-): Promise<SavedRoster> {
-  if (path === undefined) return { kind: 'none' };
+): Promise<Roster | undefined> {
+  if (path === undefined) return undefined;
 
   const read = async (): Promise<Roster> => {
     const table = await readTableFile(files, path, { mayBeReplaced: true });
     return throwIfInvalid(rosterOf(table, variants), path);
   };
   // The roster of an assignment file must exist, or its students would get other variants.
-  if (savedRoster !== undefined) return { kind: 'required', earlier: await read() };
-  if (fresh.isSettled || !(await exists(files, path))) return { kind: 'none' };
+  if (savedRoster !== undefined) return read();
+  if (fresh.isSettled || !(await exists(files, path))) return undefined;
 
   const earlier = await read();
   const hasTooManyVariants = variants !== undefined && earlier.variants > variants;
-  return hasTooManyVariants ? { kind: 'none' } : { kind: 'leftover', earlier };
+  return hasTooManyVariants ? undefined : earlier;
 }
