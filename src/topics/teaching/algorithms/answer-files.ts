@@ -30,11 +30,11 @@ export async function answersIn(
 ): Promise<readonly CandidateFile[]> {
   const named = files.filter((it) => it.part === part && SOURCE_FILE.test(it.name));
   const exact = named.filter((it) => stemOf(it) === part.toLowerCase());
-  if (exact.length > 0) return readAll(nearestToTop(originals(latest(exact))));
+  if (exact.length > 0) return readAll(preferred(exact));
   const similarlyNamed = [];
   for (const file of named.filter(({ name }) => !TEST_FILE.test(name)))
     if (couldBeAnswer(await candidateOf(file), part)) similarlyNamed.push(file);
-  return readAll(nearestToTop(originals(latest(similarlyNamed))));
+  return readAll(preferred(similarlyNamed));
 }
 
 /** The other files that the student may have meant, one at a time. */
@@ -103,19 +103,15 @@ function stemOf({ place }: NamedFile): string {
   return place.split('/').at(-1)!.replace(SOURCE_FILE, '').toLowerCase();
 }
 
-function latest(files: readonly NamedFile[]): readonly NamedFile[] {
-  return files.filter((file) => !files.some((other) => isLater(other, file)));
+function preferred(files: readonly NamedFile[]): readonly NamedFile[] {
+  const latest = files.filter((file) => !files.some((other) => isLater(other, file)));
+  const originals = withFewest(latest, copyFolderCount);
+  return withFewest(originals, ({ place }) => place.split('/').length);
 }
 
-function originals(files: readonly NamedFile[]): readonly NamedFile[] {
-  const minCount = Math.min(...files.map(copyFolderCount));
-  return files.filter((file) => copyFolderCount(file) === minCount);
-}
-
-function nearestToTop(files: readonly NamedFile[]): readonly NamedFile[] {
-  const depthOf = ({ place }: NamedFile): number => place.split('/').length;
-  const minDepth = Math.min(...files.map(depthOf));
-  return files.filter((file) => depthOf(file) === minDepth);
+function withFewest(files: NamedFile[], countOf: (file: NamedFile) => number): NamedFile[] {
+  const fewest = Math.min(...files.map(countOf));
+  return files.filter((file) => countOf(file) === fewest);
 }
 
 /** More files than this are not tested for one part. */

@@ -9,6 +9,7 @@ import type { Student } from './student.js';
 /** A student on the roster with their files, or a submission that was credited to no one. */
 export interface Seat extends Submission {
   readonly variant?: number;
+  /** True if the student submitted files but is not on the roster. */
   readonly isUnlisted?: boolean;
   /** The students to whom an unlisted submission may belong. */
   readonly candidates?: readonly Student[];
@@ -19,7 +20,7 @@ export interface Seat extends Submission {
 }
 
 /** A submission's name, and why it was credited to a student. */
-export interface SeatMatch {
+interface SeatMatch {
   readonly submission: string;
   readonly by: Clue;
 }

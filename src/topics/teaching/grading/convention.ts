@@ -1,6 +1,4 @@
-import { diagnosticOf } from '../../../support/input/diagnostic.js';
-import { teachingCode } from '../codes.js';
-import type { Marking } from './grade.js';
+import { type Marking, simpleMarking } from './grade.js';
 
 /*
  * A convention is the numbering of processes or rounds (from 0 or from 1) or the direction of a
@@ -66,6 +64,5 @@ function rankOf({ status, share = 0, proposedShare, faults }: Marking, part: Par
 }
 
 function openMarking({ tally }: Marking, doubt: string): Marking {
-  const faults = [diagnosticOf(teachingCode('answer.unclear'), undefined, doubt)];
-  return { status: 'open', faults: () => faults, ...(tally && { tally }) };
+  return { ...simpleMarking('open', 'answer.unclear', doubt), ...(tally && { tally }) };
 }

@@ -39,9 +39,10 @@ export async function gradeAttempts(
   part: TextPart,
   task: StudentTask,
 ): Promise<Grade> {
-  const choice = chooseAttempt(attempts);
-  if (choice.kind === 'tie') return duplicateGrade(part, choice.tied);
-  const { chosen, candidates } = choice;
+  const candidates = preferredAttempts(attempts);
+  const finalists = answersOrAll(candidates);
+  const chosen = newest(finalists);
+  if (chosen === undefined) return duplicateGrade(part, finalists);
   if (chosen.fault) return unreadableGrade(part, chosen);
 
   const reading = task.reading();
@@ -67,20 +68,10 @@ export async function gradeAttempts(
   };
 }
 
-type Choice =
-  /** One of the `candidates` counts, and a note names the others. */
-  | { readonly kind: 'chosen'; readonly chosen: Attempt; readonly candidates: readonly Attempt[] }
-  /** There are several answers, and none is clearly the newest. */
-  | { readonly kind: 'tie'; readonly tied: readonly Attempt[] };
-
-/** Chooses the newest answer. Other text only counts if there is no answer. */
-function chooseAttempt(attempts: readonly Attempt[]): Choice {
-  const candidates = preferredAttempts(attempts);
-  const answers = candidates.filter((attempt) => attempt.isAnswer);
-  const finalists = answers.length > 0 ? answers : candidates;
-
-  const chosen = newest(finalists);
-  return chosen ? { kind: 'chosen', chosen, candidates } : { kind: 'tie', tied: finalists };
+/** Other text only counts if there is no answer. */
+function answersOrAll(attempts: readonly Attempt[]): readonly Attempt[] {
+  const answers = attempts.filter((attempt) => attempt.isAnswer);
+  return answers.length > 0 ? answers : attempts;
 }
 
 /** Prefers files that are named as the worksheet asks over drafts with other names. */

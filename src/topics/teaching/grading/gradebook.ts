@@ -1,7 +1,6 @@
-import type { SeatMatch } from '../class/seating.js';
-import { identifierOf, namesakeTest, type Student, withIdentifier } from '../class/student.js';
+import type { Seat } from '../class/seating.js';
+import { identifierOf, namesakeTest, withIdentifier } from '../class/student.js';
 import { sumOf } from '../points.js';
-import type { SubmittedFile } from '../submissions/submission.js';
 import type { Assignment } from './assignment.js';
 import { type Grade, pointsOf } from './grade.js';
 import type { KeptEdit } from './kept-edit.js';
@@ -35,24 +34,16 @@ export function withGradeWarnings(
   return { ...book, warnings: [...book.warnings, ...warnings.filter((it) => it !== undefined)] };
 }
 
-export interface StudentGrades {
-  readonly student: Student;
-  readonly files: readonly SubmittedFile[];
+/** A seat with its grades. */
+export interface StudentGrades extends Omit<Seat, 'mayHaveMore'> {
   /** One grade per part, in order, followed by those for files that match no part. */
   readonly grades: readonly Grade[];
-  readonly variant?: number;
   /** Another variant of the worksheet, which most of the student's answers fit. */
   readonly fittingVariant?: number;
   /** True if another student in the gradebook has the same name. */
   readonly hasNamesake?: boolean;
   /** True if the student is on the roster but submitted no files. */
   readonly isAbsent: boolean;
-  /** True if the student submitted files but is not on the roster. */
-  readonly isUnlisted?: boolean;
-  /** The students on the roster to whom an unlisted submission may belong. */
-  readonly candidates?: readonly Student[];
-  /** With a roster: the submissions that were credited to the student. */
-  readonly matches?: readonly SeatMatch[];
   /** Manual edits from the grade table. */
   readonly override?: {
     readonly total: number | undefined;

@@ -59,49 +59,31 @@ async function markCorrectedChain(
   return tryOtherConventions(marking, conventions, part);
 }
 
-/** Returns a convention for each other numbering of the processes that the chain's text allows. */
+/** Returns a convention for each other numbering that the instructor has not ruled out. */
 function numberingConventions(
   attempt: Attempt,
-  askedPart: ChainPart,
+  part: ChainPart,
   { isStrict, first: assumedFirst }: Reading,
   statedFirst: number | undefined,
 ): readonly OtherConvention[] {
-  return otherNumberings(askedPart, assumedFirst, statedFirst).map(({ part, first, doubt }) => ({
+  const countingFrom = (first: number, asked: ChainPart, doubt: string): OtherConvention => ({
     doubt,
     mark: async () => {
       const isPossible = first === assumedFirst || mayCountFrom(first, attempt.text, isStrict);
       if (!isPossible) return undefined;
-      return markInEitherDirection(attempt, part, new Reading(isStrict, first));
+      return markInEitherDirection(attempt, asked, new Reading(isStrict, first));
     },
-  }));
-}
-
-/** A way to number the processes in a chain and in its part. */
-interface Numbering {
-  /** The part, whose `from` and `to` may count from p1. */
-  readonly part: ChainPart;
-  /** The number of the first process in the chain. */
-  readonly first: number;
-  /** What to tell the instructor if the chain does better in this numbering. */
-  readonly doubt: string;
-}
-
-/** Lists the numberings other than the assumed one that the instructor has not ruled out. */
-function otherNumberings(
-  part: ChainPart,
-  assumedFirst: number,
-  statedFirst: number | undefined,
-): readonly Numbering[] {
+  });
   const otherFirsts = statedFirst === assumedFirst ? [] : [1 - assumedFirst];
-  const numberings = otherFirsts.map((first) => ({ part, first, doubt: chainDoubt(first) }));
+  const conventions = otherFirsts.map((first) => countingFrom(first, part, chainDoubt(first)));
 
   // If chains count from p1, the instructor may have written the part's ends that way too.
   if (assumedFirst === 1 && part.endsFromOne) {
     const renumbered = withRequirements(part, part.endsFromOne);
     for (const first of [assumedFirst, ...otherFirsts])
-      numberings.push({ part: renumbered, first, doubt: ENDS_DOUBT });
+      conventions.push(countingFrom(first, renumbered, ENDS_DOUBT));
   }
-  return numberings;
+  return conventions;
 }
 
 /**

@@ -12,22 +12,17 @@ export interface GroupedAttempts {
   readonly unmatched: readonly Attempt[];
 }
 
-/** Decides which part each of a student's attempts counts for. */
+/** Repository files that are not answers. */
+const NON_ANSWER_FILE = /^(?:readme|license)\b/i;
+
+/**
+ * Decides which part each of a student's attempts counts for. It tries to find a part for each
+ * answer that names none, and drops files such as a README.
+ */
 export async function matchAttempts(
   attempts: readonly Attempt[],
   task: StudentTask,
 ): Promise<GroupedAttempts> {
-  return groupAttempts(await assignParts(attempts, task), task.parts);
-}
-
-/** Repository files that are not answers. */
-const NON_ANSWER_FILE = /^(?:readme|license)\b/i;
-
-/** Tries to find a part for each answer that names none, and drops files such as a README. */
-async function assignParts(
-  attempts: readonly Attempt[],
-  task: StudentTask,
-): Promise<readonly Attempt[]> {
   const relevant = attempts.filter(({ file, text, isAnswer }) => {
     const isNonAnswer = NON_ANSWER_FILE.test(file.name) || text.includes('"sameview/assignment"');
     return !isNonAnswer || isAnswer || file.part !== undefined;
@@ -35,7 +30,8 @@ async function assignParts(
 
   const matched = await matchUnnamed(relevant, task, { allowsOtherN: false });
   // A chain whose header names another n only gets a part that is still unanswered afterwards.
-  return matchUnnamed(matched, task, { allowsOtherN: true });
+  const all = await matchUnnamed(matched, task, { allowsOtherN: true });
+  return groupAttempts(all, task.parts);
 }
 
 /** Matches each answer without a part in turn, so that a later one sees the earlier matches. */

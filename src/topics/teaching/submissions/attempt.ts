@@ -88,9 +88,7 @@ const EMPTY = diagnosticOf('format.syntax', { line: 1, column: 1 }, 'the input i
 /** Zip timestamps have two-second resolution, and archiving a class also takes some time. */
 const TIME_TOLERANCE = 2;
 
-type Dated = Pick<Attempt, 'file' | 'text'>;
-
-export function isNewer({ file: one }: Dated, { file: other }: Dated): boolean {
+export function isNewer({ file: one }: Attempt, { file: other }: Attempt): boolean {
   return (
     one.time !== undefined && other.time !== undefined && one.time > other.time + TIME_TOLERANCE
   );
@@ -100,7 +98,7 @@ export function isNewer({ file: one }: Dated, { file: other }: Dated): boolean {
  * The attempt that is newer than every attempt with different text, or undefined if that is
  * unclear.
  */
-export function newest<T extends Dated>(attempts: readonly T[]): T | undefined {
+export function newest(attempts: readonly Attempt[]): Attempt | undefined {
   const last = attempts.reduce((a, b) => ((b.file.time ?? 0) > (a.file.time ?? 0) ? b : a));
   const isClear = attempts.every((it) => it.text.trim() === last.text.trim() || isNewer(last, it));
   return isClear ? last : undefined;
