@@ -1,16 +1,15 @@
-import { deadlineFault, modelFault, type Path } from '../../../kernel/model/model.js';
+import { deadlineFault, modelFault } from '../../../kernel/model/model.js';
 import { isByzantine } from '../../../model/failures/adversary.js';
 import { explainModelFault } from '../../../model/notation/explain-execution.js';
 import type { ProblemName, ProblemQuestion } from '../../../model/problem/question.js';
 import { type Invalid, invalid, toInvalid } from '../../../support/input/diagnostic.js';
-import type { Located } from '../../../support/input/json/located.js';
 import { quote } from '../../../support/text/json.js';
 import { isStandardProperty } from '../../algorithms/algorithm/selected-properties.js';
 import type { RunSetting } from '../../algorithms/algorithm/setting.js';
 import { modelWith } from '../../algorithms/algorithm/setting-model.js';
 import type { Method } from '../../algorithms/analyses/plan/request.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
-import { readQuestion } from '../grading/read-question.js';
+import { type FieldLocator, readQuestion } from '../grading/read-question.js';
 
 /** The field `algorithm` of a part, after validation against its schema. */
 export interface AlgorithmData {
@@ -32,18 +31,17 @@ interface TestData
 /** Rejects tests that no algorithm can be run in, since every student would fail them. */
 export function testsOf(
   { tests, rules }: AlgorithmData,
-  json: Located,
-  path: Path,
+  inPart: FieldLocator,
 ): readonly AlgorithmTest[] | Invalid {
   const all: AlgorithmTest[] = [];
   for (const [i, data] of tests.entries()) {
-    const at = (...field: Path) => json.at([...path, 'tests', i, ...field]);
+    const at: FieldLocator = (...field) => inPart('algorithm', 'tests', i, ...field);
     const model = modelWith(data, data.rounds ?? 0);
     const fault = modelFault(model) ?? deadlineFault(data.deadline, model.failures);
     if (fault) return toInvalid({ code: fault.code, at: at(), ...explainModelFault(fault, model) });
     const [field, message] = conflictIn(data, rules) ?? [];
     if (field && message) return invalid('format.schema', at(field), message);
-    const question = readQuestion(data, json, [...path, 'tests', i]);
+    const question = readQuestion(data, at);
     if ('kind' in question) return question;
     all.push(testOf(data, question));
   }

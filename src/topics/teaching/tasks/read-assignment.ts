@@ -15,7 +15,7 @@ import { assignmentSchema } from './assignment-schema.js';
 import { entriesOf, entryTask } from './exercise-entry.js';
 import { readPart } from './read-part.js';
 import { EXERCISE_OPTIONS } from './saved-sheet.js';
-import { isNamedPart, type SheetTask } from './task-list.js';
+import type { SheetTask } from './task-list.js';
 import { whyTextNeeded } from './why-text-needed.js';
 
 const readDocument = documentReader('assignment', assignmentSchema);
@@ -48,14 +48,14 @@ function parseAssignment(bytes: Uint8Array): AssignmentFile | Invalid {
   if ('kind' in listed) return listed;
 
   const tasks: SheetTask[] = [];
-  const indexByName = new Map<string, number>();
+  const byName = new Map<string, ListedEntry>();
   for (const [index, item] of listed.entries()) {
     const task = taskOf(item, index, fields, json);
     if (task.kind === 'invalid') return task;
-    const namesake = indexByName.get(task.name.toLowerCase());
+    const namesake = byName.get(task.name.toLowerCase());
+    if (namesake) return nameClash([namesake, item], json);
+    byName.set(task.name.toLowerCase(), item);
     tasks.push(task);
-    if (namesake !== undefined) return nameClash([namesake, index], tasks, listed, json);
-    indexByName.set(task.name.toLowerCase(), index);
   }
   const entries = listed.map(({ entry }, i) => ({ ...entry, text: tasks[i]!.text }));
   return { fields, entries, tasks };
@@ -121,7 +121,7 @@ function taskOf(
     return toInvalid({ ...task, code, at: json.at(path) });
   }
 
-  const part = readPart(entry, first, json, path);
+  const part = readPart(entry, first, (...field) => json.at([...path, ...field]));
   if (part.kind === 'invalid') return part;
   // Version 1 did not print its parts, so their tasks were handed out in another way.
   const isSetElsewhere = version === 1 && whyTextNeeded(part) !== undefined;
@@ -131,16 +131,12 @@ function taskOf(
 }
 
 /** Blames the later of two tasks with one name, unless that is an exercise. */
-function nameClash(
-  indices: readonly number[],
-  tasks: readonly SheetTask[],
-  listed: readonly ListedEntry[],
-  json: Located,
-): Invalid {
-  const named = indices.filter((i) => isNamedPart(tasks[i]!));
-  const blamed = named.at(-1)!;
-  const { name } = tasks[blamed]!;
-  const at = json.at([...listed[blamed]!.path, 'name']);
+function nameClash(clashing: readonly ListedEntry[], json: Located): Invalid {
+  const named = clashing.flatMap(({ entry, path }) =>
+    isExerciseEntry(entry) ? [] : { name: entry.name, path },
+  );
+  const { name, path } = named.at(-1)!;
+  const at = json.at([...path, 'name']);
   if (named.length > 1) return invalid('format.duplicate-key', at, `two parts are named ${name}`);
   const message = `the worksheet already has an exercise named ${name}`;
   return invalid('format.duplicate-key', at, message, 'give this part another name');

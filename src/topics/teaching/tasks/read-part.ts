@@ -1,6 +1,6 @@
 import type { Claim } from '../../../kernel/chain/verdict.js';
 import type { Execution } from '../../../kernel/model/execution.js';
-import { type Model, modelFault, type Path } from '../../../kernel/model/model.js';
+import { type Model, modelFault } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import { allPropose } from '../../../model/failures/omissions.js';
 import {
@@ -20,12 +20,11 @@ import {
   type Position,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
-import type { Located } from '../../../support/input/json/located.js';
 import { Reading } from '../../../support/input/reading.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
 import type { AlgorithmPart, ChainPart } from '../grading/assignment.js';
 import { namingSize } from '../grading/mark-sizes.js';
-import { readQuestion } from '../grading/read-question.js';
+import { type FieldLocator, readQuestion } from '../grading/read-question.js';
 
 /** A named part in an assignment file. */
 export interface PartData extends ProblemChoice {
@@ -45,18 +44,15 @@ export interface PartData extends ProblemChoice {
 }
 
 /**
- * Reads the part at `path`. Rejects endpoints that no chain can have.
+ * Reads a part, and rejects endpoints that no chain can have.
  * @param first the number of the first process, if the assignment states it
  */
 export function readPart(
   data: PartData,
   first: number | undefined,
-  json: Located,
-  path: Path,
+  at: FieldLocator,
 ): ChainPart | AlgorithmPart | Invalid {
-  return data.algorithm
-    ? algorithmPartOf(data, data.algorithm, json, path)
-    : chainPartOf(data, first, json, path);
+  return data.algorithm ? algorithmPartOf(data, data.algorithm, at) : chainPartOf(data, first, at);
 }
 
 const CHAIN_FIELDS = [
@@ -75,17 +71,12 @@ const CHAIN_FIELDS = [
 function algorithmPartOf(
   data: PartData,
   algorithm: AlgorithmData,
-  json: Located,
-  path: Path,
+  at: FieldLocator,
 ): AlgorithmPart | Invalid {
   const other = CHAIN_FIELDS.find((field) => field in data);
   if (other !== undefined)
-    return invalid(
-      'format.schema',
-      json.at([...path, other]),
-      `"${other}" cannot be used with "algorithm"`,
-    );
-  const tests = testsOf(algorithm, json, [...path, 'algorithm']);
+    return invalid('format.schema', at(other), `"${other}" cannot be used with "algorithm"`);
+  const tests = testsOf(algorithm, at);
   if ('kind' in tests) return tests;
   const { name, points = 1, partial = algorithm.tests.some((test) => 'weight' in test) } = data;
   const { rules, python } = algorithm;
@@ -96,24 +87,23 @@ function algorithmPartOf(
 function chainPartOf(
   data: PartData,
   first: number | undefined,
-  json: Located,
-  path: Path,
+  at: FieldLocator,
 ): ChainPart | Invalid {
   const withSize = (n: number): ChainPart | Invalid =>
-    sizedPartOf({ ...data, model: { ...data.model, n } }, first, json, path);
+    sizedPartOf({ ...data, model: { ...data.model, n } }, first, at);
   if (typeof data.model.n === 'number') return withSize(data.model.n);
-  const at = (): Position => json.at([...path, 'model', 'n']);
+  const atSize = (): Position => at('model', 'n');
   const range = parseSizeRange(data.model.n);
   if (range === undefined)
-    return invalid('format.schema', at(), '"n" must be a number, or a range such as "3..8"');
+    return invalid('format.schema', atSize(), '"n" must be a number, or a range such as "3..8"');
   const fault = sizeRangeFault(range);
-  if (fault) return invalid('format.schema', at(), fault);
+  if (fault) return invalid('format.schema', atSize(), fault);
   const sizes: ChainPart[] = [];
   for (const n of sizesIn(range)) {
     const part = withSize(n);
     if (part.kind === 'invalid') return toInvalid(namingSize(part.diagnostic, n));
     const impossible = whyImpossible(part, { ...data.model, n });
-    if (impossible) return invalid('format.schema', at(), impossible, 'narrow the range');
+    if (impossible) return invalid('format.schema', atSize(), impossible, 'narrow the range');
     sizes.push(part);
   }
   return { ...sizes[0]!, ...(sizes.length > 1 && { sizes }) };
@@ -141,36 +131,29 @@ function whyImpossible({ requirements }: ChainPart, model: Model): string | unde
 function sizedPartOf(
   data: PartData & { readonly model: Model },
   first: number | undefined,
-  json: Located,
-  path: Path,
+  at: FieldLocator,
 ): ChainPart | Invalid {
   const { name, points = 1, witnesses, links } = data;
   // Without any requirement, a single execution would be a valid chain.
   const { claim = (data.from ?? data.to ?? links) === undefined ? 'bound' : undefined } = data;
-  const question = readQuestion({ ...data, values: data.model.values }, json, path);
+  const question = readQuestion({ ...data, values: data.model.values }, at);
   if ('kind' in question) return question;
-  const problem = chainProblem(statedProblem(question));
+  const stated = statedProblem(question);
+  const problem = chainProblem(stated);
   const model = { ...data.model, ...(problem && { problem }) };
   const fault = modelFault(model);
   if (fault)
     return toInvalid({
       code: fault.code,
-      at: json.at([...path, ...(fault.path[0] === 'deadline' ? [] : ['model']), ...fault.path]),
+      at: at(...(fault.path[0] === 'deadline' ? [] : ['model']), ...fault.path),
       ...explainModelFault(fault, model),
     });
-  const ends = parseEnds(data, model, first ?? 0, json, path);
+  const ends = parseEnds(data, model, first ?? 0, at);
   if ('kind' in ends) return ends;
-  const requirements = {
-    model,
-    problem: statedProblem(question),
-    claim,
-    ...ends,
-    witnesses,
-    links,
-  };
+  const requirements = { model, problem: stated, claim, ...ends, witnesses, links };
   const part: ChainPart = { kind: 'chain', name, points, isPartial: data.partial, requirements };
   if (first !== undefined) return part;
-  const endsFromOne = parseEnds(data, model, 1, json, path);
+  const endsFromOne = parseEnds(data, model, 1, at);
   return 'kind' in endsFromOne || JSON.stringify(endsFromOne) === JSON.stringify(ends)
     ? part
     : { ...part, endsFromOne };
@@ -180,12 +163,11 @@ function parseEnds(
   data: PartData,
   model: Model,
   first: number,
-  json: Located,
-  path: Path,
+  at: FieldLocator,
 ): Pick<ChainRequirements, 'from' | 'to'> | Invalid {
-  const from = parseEndpoint(data.from, model, first, () => json.at([...path, 'from']));
+  const from = parseEndpoint(data.from, model, first, () => at('from'));
   if (from && 'kind' in from) return from;
-  const to = parseEndpoint(data.to, model, first, () => json.at([...path, 'to']));
+  const to = parseEndpoint(data.to, model, first, () => at('to'));
   return to && 'kind' in to ? to : { from, to };
 }
 
