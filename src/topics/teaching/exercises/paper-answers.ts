@@ -11,7 +11,7 @@ import { cellsAcross, type StepsLook, sheetTable, stepCells } from './step-table
 
 /* The boxes and empty cells in which students answer with a pen, and what the key puts in them. */
 
-type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
+export type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
 
 /** The key lists the other right executions only if they have at most this many crashes in all. */
 const MAX_LISTED_CRASHES = 8;

@@ -1,12 +1,12 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { isBinaryCrashModel } from '../../../model/variant.js';
-import type { ExerciseSource, ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
+import type { ExerciseSteps, PaperCopy, PaperTask } from '../exercise.js';
 import { SHEET_LIMITS } from '../exercise-types.js';
 import { type Wording, worded } from '../prose.js';
 import type { SheetTexts } from '../texts/en.js';
 import { MAX_PRINTED_LINKS } from './model-solution.js';
-import { answerRow, describedSteps } from './paper-answers.js';
+import { answerRow, describedSteps, type PaperSource } from './paper-answers.js';
 import { solutionFigure } from './solution-figure.js';
 
 /** A chain that students find on their own. */
@@ -17,8 +17,6 @@ interface AskedChain {
   /** The task, given the names of the ends. It follows the instructor's text, and may be empty. */
   readonly sentence: (from: string | undefined, to: string | undefined) => string;
 }
-
-type PaperSource = Pick<ExerciseSource, 'model' | 'texts'>;
 
 /** A longer chain is written down rather than drawn. */
 const MAX_DRAWN_LINKS = 15;
