@@ -49,6 +49,15 @@ export function exitWithSignal({ signal }: Interrupted): never {
   process.exit(128 + SIGNALS[signal]);
 }
 
+/** Signals a child process and its group. Windows has no groups, so only the child gets it. */
+export function killGroup(leader: number, signal: 'SIGTERM' | 'SIGKILL'): void {
+  try {
+    process.kill(process.platform === 'win32' ? leader : -leader, signal);
+  } catch {
+    // They have all ended.
+  }
+}
+
 /** Lets pending events run, such as signals and closed pipes. */
 export async function yieldToEventLoop(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));

@@ -6,6 +6,7 @@ import type { Readable, Writable } from 'node:stream';
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
 import { reasonOf, unwritable } from '../../../commands/framework/host/files.js';
 import { visible } from '../../../support/text/escape.js';
+import { killGroup } from '../interrupts.js';
 import type { ProcessState } from '../io.js';
 import { findBrowsers } from './find-browser.js';
 
@@ -150,7 +151,8 @@ export class ChromiumPage {
       const ended = new Promise((resolve) => this.#process.once('exit', resolve));
       if (this.#process.kill()) await ended;
     }
-    killGroup(pid);
+    // The browser's child processes could otherwise still write to its profile.
+    if (process.platform !== 'win32') killGroup(pid, 'SIGKILL');
     this.#process.stderr!.destroy();
   }
 }
@@ -161,15 +163,6 @@ function browserFailure(path: string, output: string): CommandError {
     `${path} exited before rendering anything${message && `: ${message}`}`,
     'set CHROMIUM to the path of a working Chrome, Edge or Chromium; SVG output needs no browser',
   );
-}
-
-/** Kills the browser's child processes, which could otherwise still write to its profile. */
-function killGroup(leader: number): void {
-  try {
-    if (process.platform !== 'win32') process.kill(-leader, 'SIGKILL');
-  } catch {
-    // They have ended already.
-  }
 }
 
 /**

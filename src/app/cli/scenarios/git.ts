@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { portablePath, realPathOf } from '../../../scenario/location.js';
+import { portablePath, realPathOf, withFoldersAbove } from '../../../scenario/location.js';
 import { groupBy } from '../../../support/collections/groups.js';
 
 /* Asks Git about the repository that a path is in. Nothing counts as ignored unless Git says so. */
@@ -114,10 +114,7 @@ function ignoredFoldersBelow(folder: string, repository: string): GitAnswer {
 }
 
 function repositoryOf(folder: string): string | undefined {
-  if (isRepository(folder)) {
-    return folder;
-  }
-  return dirname(folder) === folder ? undefined : repositoryOf(dirname(folder));
+  return withFoldersAbove(folder).find(isRepository);
 }
 
 /** In a submodule or a linked worktree, `.git` is a file. */

@@ -1,6 +1,7 @@
 import { CommandError } from '../../../commands/framework/command-error.js';
 import { isWithin, realPathOf } from '../../../scenario/location.js';
 import { permissionsIn } from '../../../scenario/permissions.js';
+import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import type { Io } from '../io.js';
 
 const TRUST_HINT = 'add --trust if you trust the author of the scenario';
@@ -37,10 +38,5 @@ export function assertNotNested({ env }: Pick<Io, 'env'>): void {
 }
 
 function forbidden(message: string, hint?: string): CommandError {
-  return new CommandError({
-    code: 'scenario.forbidden',
-    at: undefined,
-    message,
-    ...(hint && { hint }),
-  });
+  return new CommandError(diagnosticOf('scenario.forbidden', undefined, message, hint));
 }

@@ -61,16 +61,12 @@ export async function readBundledFile(context: Context, path: string): Promise<F
 /** Reads a file if a search would take it for a proof. */
 export async function readIfProof(context: Context, path: string): Promise<FoundFile | undefined> {
   // A pipe could not be read a second time.
-  if (!(await isRegularFile(context, path))) {
+  const status = await context.files.status(path).catch(ignoreSystemError);
+  if (status?.kind !== 'file') {
     return undefined;
   }
   const account = { path, ...(await identify(context.files, { path }, 'whole file')) };
   return isProof(account) ? foundAt(path, await readProof(context, account)) : undefined;
-}
-
-async function isRegularFile({ files }: Context, path: string): Promise<boolean> {
-  const status = await files.status(path).catch(ignoreSystemError);
-  return status?.kind === 'file';
 }
 
 function foundAt(path: string, contents: Contents): FoundFile {

@@ -36,36 +36,34 @@ export async function search(context: Context, root: string): Promise<readonly F
   const found: FoundFile[] = [];
   for (const account of [...misnamedFolders, ...(await accountFor(context, contents.files))]) {
     if (account.isForm) {
-      found.push(skippedFile({ file: account.path, reason: 'answer-form' }));
+      found.push(skippedFile(account.path, 'answer-form'));
     } else {
       found.push(...(await readDiscoveredFile(context, account, root)));
     }
   }
-  found.push(...[...contents.passedOver, ...emptyFoldersIn(root, contents)].map(skippedFile));
+  found.push(...contents.passedOver, ...emptyFoldersIn(root, contents));
   return found.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-type SkippedPath = Pick<SkippedFile, 'file' | 'reason'>;
-
-function skippedFile({ file, reason }: SkippedPath): FoundFile {
+function skippedFile(file: string, reason: SkippedFile['reason']): FoundFile {
   const skipped = { file, reason, holdsProof: false };
   return { ...locate(file), origin: 'search', kind: 'skipped', skipped };
 }
 
 interface WalkedFolder extends FolderContents {
   /** The clones of sameview and the folders that Git ignores, none of which was entered. */
-  readonly passedOver: readonly SkippedPath[];
+  readonly passedOver: readonly FoundFile[];
 }
 
 async function walk(context: Context, root: string): Promise<WalkedFolder> {
   const ignoredByGit = new IgnoredFolders(root);
-  const passedOver: SkippedPath[] = [];
+  const passedOver: FoundFile[] = [];
 
   const contents = await walkFolder(context.files, root, (name, path, realParent) => {
     const isIgnored = ignoredByGit.has(realParent, name) && !isUsualFolder(path);
     const isSkipped = isIgnored || isCloneOfSameview(path);
     if (isSkipped) {
-      passedOver.push({ file: path, reason: isIgnored ? 'ignored-folder' : 'clone' });
+      passedOver.push(skippedFile(path, isIgnored ? 'ignored-folder' : 'clone'));
     }
     return isSkipped;
   });
@@ -82,17 +80,16 @@ async function walk(context: Context, root: string): Promise<WalkedFolder> {
 }
 
 /** Lists the empty folders. The root counts only if it is a submodule that is not checked out. */
-function emptyFoldersIn(root: string, contents: FolderContents): readonly SkippedPath[] {
+function emptyFoldersIn(root: string, contents: FolderContents): readonly FoundFile[] {
   const below = contents.emptyFolders
     .map(({ path }) => path)
     .filter((it) => basename(it) !== MANIFEST);
   const isRootEmpty = readdirSync(root).length === 0;
   const submodules = submodulesAmong(isRootEmpty ? [root] : below);
+  const others = below.filter((folder) => !submodules.includes(folder));
   return [
-    ...submodules.map((file) => ({ file, reason: 'submodule' as const })),
-    ...below
-      .filter((file) => !submodules.includes(file))
-      .map((file) => ({ file, reason: 'empty-folder' as const })),
+    ...submodules.map((folder) => skippedFile(folder, 'submodule')),
+    ...others.map((folder) => skippedFile(folder, 'empty-folder')),
   ];
 }
 

@@ -1,4 +1,5 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { fstatSync } from 'node:fs';
+import { readOnce } from '../files/disk-files.js';
 import type { Output } from '../io.js';
 import { statusOf } from './file-version.js';
 
@@ -32,15 +33,11 @@ export class LogFiles {
 }
 
 function startsWith(path: string, opening: Buffer): boolean {
-  let file: number | undefined;
   try {
-    file = openSync(path, 'r');
     const start = Buffer.alloc(opening.length);
-    readSync(file, start);
+    readOnce(path, start);
     return start.equals(opening);
   } catch {
     return false;
-  } finally {
-    if (file !== undefined) closeSync(file);
   }
 }

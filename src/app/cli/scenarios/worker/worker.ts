@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { createRequire } from 'node:module';
 import type { Pipeline, PipelineReply } from '../../../../scenario/replay/pipeline.js';
+import { killGroup } from '../../interrupts.js';
 
 /** Milliseconds that a command has to clean up after SIGTERM. */
 const GRACE_MS = 2000;
@@ -85,12 +86,4 @@ function ask(
       child.send(pipeline);
     }
   });
-}
-
-function killGroup(leader: number, signal: 'SIGTERM' | 'SIGKILL'): void {
-  try {
-    process.kill(process.platform === 'win32' ? leader : -leader, signal);
-  } catch {
-    // They have all ended.
-  }
 }
