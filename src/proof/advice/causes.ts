@@ -1,4 +1,3 @@
-import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
@@ -10,12 +9,18 @@ import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { searchShortest } from '../../similarity/problem-search/search.js';
 import { once } from '../../support/collections/lazy.js';
 import { list } from '../../support/text/list.js';
-import { LimitReached, runToEnd } from '../../support/work.js';
+import { LimitReached, runToEnd, withinLimit } from '../../support/work.js';
 import { mayLackLink, type RejectedChain } from '../check/checked-chain.js';
 import { linesIn } from '../check/draft-lines.js';
 import { deadEndHint, isOnlyFaulty } from '../faults/dead-end.js';
 import { silenceHint } from '../faults/explain-rejection.js';
-import { type ChainFault, codeOf, positionOf } from '../faults/faults.js';
+import {
+  type ChainFault,
+  codeOf,
+  type LinkWithoutWitness,
+  linkWithoutWitness,
+  positionOf,
+} from '../faults/faults.js';
 import { codeIn, draftOf, type FaultyDraft } from '../fix/draft.js';
 import { asksForBound } from '../requirements/requirements.js';
 import { breakOffCause } from './break-off.js';
@@ -110,12 +115,8 @@ const MAX_SEARCHED = 20_000;
 /** For a small problem that no theorem covers, a search may show that there is an algorithm. */
 function whySolvable(model: Model): string | undefined {
   if (!model.problem || isConstructive(model) || model.n > 4) return undefined;
-  try {
-    if (runToEnd(searchShortest(model, MAX_SEARCHED)).kind === 'chain') return undefined;
-  } catch (error) {
-    if (error instanceof LimitReached) return undefined;
-    throw error;
-  }
+  const found = runToEnd(withinLimit(searchShortest(model, MAX_SEARCHED)));
+  if (found instanceof LimitReached || found.kind === 'chain') return undefined;
   return `no chain can prove the bound for ${describeModel(model)}, because an algorithm exists`;
 }
 
@@ -149,20 +150,23 @@ async function linkCause(
 ): Promise<FaultCause | undefined> {
   if (fault.kind !== 'rejected' || fault.isGap) return undefined;
   const { rejected, at } = fault;
-  const standings = 'standings' in rejected.fault ? rejected.fault.standings : [];
   if (isOnlyFaulty(rejected)) return undefined;
-  const witnesses = standings
+  const source = fault.isStatement ? undefined : draft?.source;
+  const link = linkWithoutWitness(fault);
+  if (link)
+    return (
+      (await unrestoredCause(rejected, checked, source)) ??
+      newInputCause(link, checked) ??
+      earlyCrashCause(link, checked) ??
+      informerCause(link, checked) ??
+      inputAndCrashCause(link, checked)
+    );
+  if (!('standings' in rejected.fault)) return unrestoredCause(rejected, checked, source);
+
+  if (at.variables === undefined) return undefined;
+  const witnesses = rejected.fault.standings
     .filter((it) => it.witness)
     .map((it) => `p${it.process + checked.first}`);
-  if (witnesses.length === 0)
-    return (
-      (await unrestoredCause(rejected, checked, fault.isStatement ? undefined : draft?.source)) ??
-      newInputCause(rejected, checked) ??
-      earlyCrashCause(rejected, checked) ??
-      informerCause(rejected, checked) ??
-      inputAndCrashCause(rejected, checked)
-    );
-  if (at.variables === undefined) return undefined;
   const remedy = checked.requirements.witnesses
     ? 'split the statement with "for" clauses'
     : 'leave out the witness';
@@ -186,10 +190,9 @@ function stillCrashedHint(
 
 /** An input changes while others still hear its process. */
 function newInputCause(
-  { fault }: Rejected,
+  { standings }: LinkWithoutWitness,
   { model, first }: RejectedChain,
 ): FaultCause | undefined {
-  const standings = 'standings' in fault ? fault.standings : [];
   const [changed, other] = standings.filter((it) => it.difference?.cause.kind === 'input');
   const isHeard = standings.some((it) => it.difference?.cause.kind === 'told');
   if (!changed || other || !isHeard || model!.f === 0) return undefined;
@@ -207,30 +210,29 @@ function newInputCause(
 
 /** One process notices a lost message, and tells the others in the next round. */
 function informerCause(
-  { fault }: Rejected,
+  { standings }: LinkWithoutWitness,
   { model, first }: RejectedChain,
 ): FaultCause | undefined {
   // With a deadline or uniform agreement, a witness may decide before it is told.
-  if (!model || !('standings' in fault) || hasMoreWitnesses(model)) return undefined;
-  const hint = silenceHint(fault.standings, model, first);
-  const informer = fault.standings.find((it) => it.difference?.cause.kind === 'only');
+  if (!model || hasMoreWitnesses(model)) return undefined;
+  const hint = silenceHint(standings, model, first);
+  const informer = standings.find((it) => it.difference?.cause.kind === 'only');
   if (!hint || !informer) return undefined;
   return { hint, reason: `p${informer.process + first} tells the others what it notices` };
 }
 
 /** One link changes a process's input, and also whether that process crashes. */
 function inputAndCrashCause(
-  { before, execution, fault }: Rejected,
+  { before, after }: LinkWithoutWitness,
   { first }: RejectedChain,
 ): FaultCause | undefined {
-  if (!before || !execution || !('standings' in fault)) return undefined;
   const [changed, other] = [...before.inputs.keys()].filter(
-    (process) => before.inputs[process] !== execution.inputs[process],
+    (process) => before.inputs[process] !== after.inputs[process],
   );
   if (changed === undefined || other !== undefined) return undefined;
   const crashesIn = ({ crashes }: Execution): boolean =>
     crashes.some(({ process }) => process === changed);
-  if (crashesIn(before) === crashesIn(execution)) return undefined;
+  if (crashesIn(before) === crashesIn(after)) return undefined;
 
   const name = `p${changed + first}`;
   const remedy = crashesIn(before) ? 'then restore' : 'before that, remove';
@@ -243,14 +245,11 @@ function inputAndCrashCause(
 
 /** A crash before the last round loses the messages of several rounds at once. */
 function earlyCrashCause(
-  { before, execution, fault }: Rejected,
+  { before, after }: LinkWithoutWitness,
   { model, first }: RejectedChain,
 ): FaultCause | undefined {
-  if (!before || !execution || !('standings' in fault)) return undefined;
   const { rounds } = model!;
-  const crash = execution.crashes.find(
-    (it) => it.round < rounds && !faultyIn(before).has(it.process),
-  );
+  const crash = after.crashes.find((it) => it.round < rounds && !faultyIn(before).has(it.process));
   return (
     crash &&
     causeWith(

@@ -3,7 +3,7 @@ import { hasMoreWitnesses } from '../../similarity/link/deadline-witness.js';
 import { list } from '../../support/text/list.js';
 import type { RejectedChain } from '../check/checked-chain.js';
 import { explainLinkFault, onlyInformer } from '../faults/explain-rejection.js';
-import type { ChainFault } from '../faults/faults.js';
+import { type ChainFault, linkWithoutWitness } from '../faults/faults.js';
 import { type FaultyDraft, replacing } from '../fix/draft.js';
 import type { FaultCause } from './cause.js';
 import { writtenCrashes } from './written-crashes.js';
@@ -36,19 +36,16 @@ export function withReceiverAsWitness(
 /** The list after `-` names only the next receiver, and so gives the earlier ones their message. */
 export function forgottenReceiverCause(draft: FaultyDraft): FaultCause | undefined {
   const { fault, model, terms, failing, at, checked } = draft;
-  const { before, execution, fault: link } = fault.kind === 'rejected' ? fault.rejected : {};
+  const link = linkWithoutWitness(fault);
   const term = terms[failing];
-  if (!before || !execution || !term || !link || !('standings' in link) || at.variables) {
-    return undefined;
-  }
-  if (link.standings.some(({ witness }) => witness)) {
+  if (!link || !term || at.variables) {
     return undefined;
   }
 
   for (const { span, process, sign } of writtenCrashes(term)) {
     const sender = Number(process.text) - checked.first;
-    const old = before.crashes.find((crash) => crash.process === sender);
-    const now = execution.crashes.find((crash) => crash.process === sender);
+    const old = link.before.crashes.find((crash) => crash.process === sender);
+    const now = link.after.crashes.find((crash) => crash.process === sender);
     if (sign?.text !== '-' || !old || !now || old.round !== now.round) {
       continue;
     }

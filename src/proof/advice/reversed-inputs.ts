@@ -1,21 +1,22 @@
 import type { FixEdit } from '../../support/input/diagnostic.js';
+import { isForbiddenGap, linkWithoutWitness } from '../faults/faults.js';
 import { type FaultyDraft, replacing } from '../fix/draft.js';
 import type { FaultCause } from './cause.js';
 
 /** The input that changes is the failing process's, but only if one counts from the right. */
 export function reversedInputsCause(draft: FaultyDraft): FaultCause | undefined {
   const { fault, model, checked } = draft;
-  if (fault.kind !== 'rejected' || fault.isGap) return undefined;
-  const standings = 'standings' in fault.rejected.fault ? fault.rejected.fault.standings : [];
+  const link = linkWithoutWitness(fault);
+  if (!link || isForbiddenGap(fault)) return undefined;
+  const { before, after, standings } = link;
   const [changed, other] = standings.filter((it) => it.difference?.cause.kind === 'input');
-  if (!changed || other || changed.faulty || standings.some((it) => it.witness)) return undefined;
+  if (!changed || other || changed.faulty) return undefined;
 
   const mirrored = model.n - 1 - changed.process;
   if (!standings.some((it) => it.process === mirrored && it.faulty === 'both')) return undefined;
 
   // If the failing process's input has already changed, its author counts from the left.
-  const { before, execution } = fault.rejected;
-  if (before?.inputs[mirrored] === execution?.inputs[changed.process]) return undefined;
+  if (before.inputs[mirrored] === after.inputs[changed.process]) return undefined;
 
   const [leftmost, actual, meant] = [0, changed.process, mirrored].map(
     (process) => `p${process + checked.first}`,
@@ -26,7 +27,7 @@ export function reversedInputsCause(draft: FaultyDraft): FaultCause | undefined 
   return {
     hint: `${reason}; reverse the order of the inputs`,
     reason,
-    edits: reversingEdits(draft, `${execution?.inputs[changed.process]}`),
+    edits: reversingEdits(draft, `${after.inputs[changed.process]}`),
     isSecondChoice: true,
     isAlwaysNamed: true,
     needsChange: true,

@@ -2,6 +2,7 @@ import { failuresName } from '../../model/failures/adversary.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
 import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines } from '../../support/input/fix.js';
+import { isForbiddenGap, linkWithoutWitness } from '../faults/faults.js';
 import { type FaultyDraft, replacing } from '../fix/draft.js';
 import type { DraftTerm } from '../fix/draft-terms.js';
 import { OwnNotation } from '../fix/own-notation.js';
@@ -39,18 +40,14 @@ function skipsBeta({ fault, model, checked }: FaultyDraft): boolean {
     failuresName(model) === 'crash' &&
     model.rounds === 1 &&
     checked.definitions?.namesWith('α').length === 0;
-  if (!isTextbook || fault.kind !== 'rejected' || fault.isGap) {
+  const link = linkWithoutWitness(fault);
+  const process = link?.before.crashes[0]?.process;
+  if (!isTextbook || !link || process === undefined || isForbiddenGap(fault)) {
     return false;
   }
 
-  const { before, execution, fault: cause } = fault.rejected;
-  const process = before?.crashes[0]?.process;
-  if (!before || !execution || process === undefined || !('standings' in cause)) {
-    return false;
-  }
-  const isSilent = textbookNameOf(before) === `α_${model.n - 1}^${process}`;
-  const hasWitness = cause.standings.some(({ witness }) => witness);
-  return isSilent && !hasWitness && execution.inputs[process] === 1;
+  const isSilent = textbookNameOf(link.before) === `α_${model.n - 1}^${process}`;
+  return isSilent && link.after.inputs[process] === 1;
 }
 
 /** Undefined unless the term is a name such as α_{n-1}^i on one line. */

@@ -1,6 +1,5 @@
 import { areForcedApart } from '../../kernel/chain/problem.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
-import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { isConstructive, separation } from '../../similarity/connect/critical-round.js';
 import { whySeparate } from '../../similarity/connect/explain.js';
@@ -8,7 +7,7 @@ import { whyNoProof } from '../../similarity/generate/provable.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { asksForBound, type ChainRequirements } from '../requirements/requirements.js';
 import { keepsView } from './explain-rejection.js';
-import { type ChainFault, codeOf } from './faults.js';
+import { type ChainFault, codeOf, type LinkWithoutWitness, linkWithoutWitness } from './faults.js';
 
 interface DeadEndQuestion {
   readonly model: Model;
@@ -31,36 +30,34 @@ export function deadEndHint(
   if (fault.kind !== 'rejected' && codeOf(fault) !== 'claim.gap') return undefined;
   const noProof = asksForBound(requirements) ? why() : undefined;
   if (fault.kind !== 'rejected') return noProof;
-  const { fault: cause, before, execution } = fault.rejected;
-  if (['claim.start', 'claim.end', 'execution.too-many-crashes'].includes(cause.code))
+  if (['claim.start', 'claim.end', 'execution.too-many-crashes'].includes(codeOf(fault)))
     return noProof;
-  if (!('standings' in cause) || cause.standings.some((it) => it.witness)) return undefined;
-  if (!before || !execution) return noProof;
-  if (isOnlyFaulty(fault.rejected)) return undefined;
-  const pair = [before, execution] as const;
-  return boundHint(model, pair, why()) ?? linkHint(model, pair, noProof, first);
+  const link = linkWithoutWitness(fault);
+  if (!link || isOnlyFaulty(fault.rejected)) return undefined;
+  return boundHint(model, link, why()) ?? linkHint(model, link, noProof, first);
 }
 
 /** A chain between executions that validity forces apart would be a proof. */
 function boundHint(
   model: Model,
-  [one, other]: readonly [Execution, Execution],
+  { before, after }: LinkWithoutWitness,
   noProof: string | undefined,
 ): string | undefined {
-  const wouldProveBound = areForcedApart(model, one, other) || areForcedApart(model, other, one);
+  const wouldProveBound =
+    areForcedApart(model, before, after) || areForcedApart(model, after, before);
   return wouldProveBound && noProof ? `${NO_CHAIN}. ${capitalize(noProof)}` : undefined;
 }
 
 /** For a link without a witness: whether more links can replace it, and why they cannot help. */
 function linkHint(
   model: Model,
-  [before, execution]: readonly [Execution, Execution],
+  { before, after }: LinkWithoutWitness,
   noProof: string | undefined,
   first: number,
 ): string | undefined {
   if (!isConstructive(model))
     return noProof && `more links may join these executions, but ${noProof}`;
-  const reason = separation(model, before, execution);
+  const reason = separation(model, before, after);
   if (reason === undefined)
     return noProof && `more links can join these executions, but ${noProof}`;
   const ends = ['the first execution', 'the second execution'] as const;

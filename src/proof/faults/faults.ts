@@ -1,3 +1,4 @@
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -88,6 +89,22 @@ export function isForbiddenGap(fault: ChainFault): boolean {
 /** Whether a fault is an error in a step, and not a gap or a missed requirement. */
 export function isFalseStep(fault: ChainFault): boolean {
   return !codeOf(fault).startsWith('claim.') && !isForbiddenGap(fault);
+}
+
+/** Two valid executions that no process links, and how each process compares in them. */
+export interface LinkWithoutWitness {
+  readonly before: Execution;
+  readonly after: Execution;
+  readonly standings: readonly ProcessComparison[];
+}
+
+/** Returns a fault's step if it has no witness at all. That step may be a forbidden gap. */
+export function linkWithoutWitness(fault: ChainFault): LinkWithoutWitness | undefined {
+  if (fault.kind !== 'rejected') return undefined;
+  const { fault: cause, before, execution: after } = fault.rejected;
+  if (!before || !after || !('standings' in cause)) return undefined;
+  const { standings } = cause;
+  return standings.some(({ witness }) => witness) ? undefined : { before, after, standings };
 }
 
 /** What a chain can lack although none of its steps is false. */

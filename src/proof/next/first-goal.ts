@@ -28,10 +28,13 @@ export async function firstGoalOfBigStep(checked: CheckedChain): Promise<FirstGo
   const followed = await courseOfNextLine(checked);
   const courses = followed
     ? [followed]
-    : [1, 0].map((target) => ({ ...courseOf(model, step.from, [], target), waypoint: step.to }));
+    : [1, 0].map((target) => ({
+        ...courseOf(model, step.before, [], target),
+        waypoint: step.after,
+      }));
 
   for (const course of courses) {
-    const link = planLinkTo(model, course, step.to);
+    const link = planLinkTo(model, course, step.after);
     const goals = link && nearestGoal(link);
     if (goals) {
       return { ...goals, hasNextLine: followed !== undefined };

@@ -8,7 +8,12 @@ import { grouped } from '../../support/text/count.js';
 import type { CheckedChain } from '../check/checked-chain.js';
 import { linesIn } from '../check/draft-lines.js';
 import type { KeptStep } from '../check/kept-steps.js';
-import { codeOf, isForbiddenGap } from '../faults/faults.js';
+import {
+  codeOf,
+  isForbiddenGap,
+  type LinkWithoutWitness,
+  linkWithoutWitness,
+} from '../faults/faults.js';
 import { draftTerms, termIndexAt } from '../fix/draft-terms.js';
 import { advance, type Course, courseOf } from './course.js';
 import { inputsLeft, type PlannedLink, planLink } from './induction.js';
@@ -82,15 +87,10 @@ export async function courseOfNextLine(checked: CheckedChain): Promise<Course | 
 }
 
 /** The executions of a chain's first error, if that is a link of which no process is a witness. */
-export function bigStepIn(checked: CheckedChain): Record<'from' | 'to', Execution> | undefined {
+export function bigStepIn(checked: CheckedChain): LinkWithoutWitness | undefined {
   const fault = checked.status === 'rejected' ? checked.faulty.faults[0] : undefined;
-  if (fault?.kind !== 'rejected' || fault.isGap || fault.at.variables) {
-    return undefined;
-  }
-
-  const { fault: link, before: from, execution: to } = fault.rejected;
-  const hasNoWitness = 'standings' in link && !link.standings.some(({ witness }) => witness);
-  return hasNoWitness && from && to ? { from, to } : undefined;
+  const isSingleLink = fault?.kind === 'rejected' && !fault.isGap && !fault.at.variables;
+  return isSingleLink ? linkWithoutWitness(fault) : undefined;
 }
 
 /** Reads the valid steps of a chain, or says why the planner cannot continue it. */
@@ -209,7 +209,7 @@ function planToOwnEnd(text: UnfinishedText, position: ChainEnd, to: Execution): 
 
 function courseIn({ checked, model, steps }: UnfinishedText, target?: number): Course | undefined {
   const [start, ...later] = steps.map(({ execution }) => execution);
-  return start && { ...courseOf(model, start, later, target), waypoint: bigStepIn(checked)?.to };
+  return start && { ...courseOf(model, start, later, target), waypoint: bigStepIn(checked)?.after };
 }
 
 function joinsUnanimousEnds(start: Execution, end: Execution): boolean {
