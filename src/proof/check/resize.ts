@@ -1,7 +1,6 @@
 import { openInput } from '../../support/input/input.js';
 import { Reading } from '../../support/input/reading.js';
-import { explainFault } from '../faults/explain-fault.js';
-import { faultyChain } from '../faults/faults.js';
+import { codeOf } from '../faults/faults.js';
 import { type ChainPreview, lookAhead } from '../read/look-ahead.js';
 import { suppliedModel } from '../requirements/requirements.js';
 import type { ChainCheckOptions } from './options.js';
@@ -39,9 +38,8 @@ async function shouldReplaceN(
   }
 
   // Any other error is a mistake in the proof, and should be reported for the required n.
-  const [fault] = faultyChain(resized, statedModel, resized.first, false).faults;
-  const { code } = explainFault(fault, statedModel, requirements, 'few');
-  return code !== 'execution.inputs-length';
+  const [fault] = resized.faults.faults(false).faults;
+  return codeOf(fault) !== 'execution.inputs-length';
 }
 
 /** Returns the options under which a text keeps the n of its own model line. */

@@ -1,7 +1,6 @@
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Explanation } from '../../model/notation/explain-execution.js';
-import { briefExecution } from '../../model/notation/notation.js';
+import { type Explanation, explainExecution } from '../../model/notation/explain-execution.js';
 import { type Diagnostic, namingInstance } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import {
@@ -13,9 +12,9 @@ import {
   explainNamedRejection,
   explainRejection,
   linkHeadline,
+  linkName,
   SMALLER_LINKS,
 } from './explain-rejection.js';
-import { explainUnreadable } from './explain-unreadable.js';
 import type { ChainFault, FaultyChain } from './faults.js';
 
 /** With `few`, the reader is left to work out why a link is invalid. */
@@ -68,7 +67,12 @@ function explainInstance(
   hints: Hints,
   first: number,
 ): Diagnostic {
-  if (fault.kind === 'unreadable') return explainUnreadable(fault, model, first);
+  if (fault.kind === 'unreadable') {
+    // Only an error with a cause names processes. The others quote the input, and keep their words.
+    const { diagnostic, cause } = fault;
+    const renumbered = cause && explainExecution(cause.index, cause.fault, model, first);
+    return namingInstance({ ...diagnostic, ...renumbered });
+  }
   if (fault.kind === 'demand')
     return namingInstance({
       code: fault.fault.code,
@@ -80,24 +84,8 @@ function explainInstance(
   const explain = hints === 'all' ? explainNamedRejection : studentHint;
   const explanation = fault.isGap
     ? { message: 'this ≈ is a gap, because no single link joins its executions', hint: NO_GAPS }
-    : explain(rejected, model, first, nameOfLink(fault, first));
+    : explain(rejected, model, first, linkName(fault, first));
   return namingInstance({ code: rejected.fault.code, at, ...explanation });
-}
-
-/** A link is called by the author's names. In a statement, it has no number. */
-function nameOfLink(
-  {
-    rejected,
-    names = [undefined, undefined],
-    isStatement,
-  }: Extract<ChainFault, { readonly kind: 'rejected' }>,
-  first: number,
-): string {
-  const ends = [rejected.before, rejected.execution].map((execution, i) => {
-    const notation = execution ? briefExecution(execution, first) : 'nothing';
-    return names[i] === undefined ? notation : `${names[i]} (${notation})`;
-  });
-  return `${isStatement ? 'the link' : `link ${rejected.index},`} ${ends.join(' ~ ')}`;
 }
 
 /** Returns the out-of-range process number that caused the fault, if there is one. */

@@ -13,6 +13,7 @@ import {
 } from '../../similarity/link/explain-difference.js';
 import { range } from '../../support/text/count.js';
 import { list } from '../../support/text/list.js';
+import type { ChainFault } from './faults.js';
 
 /*
  * A link fault's `standings` compare each process across the two executions: where it is `faulty`,
@@ -30,7 +31,7 @@ const MAX_SHOWN = 6;
  * @param first the number to print for the first process
  */
 export function explainRejection(rejected: Rejected, model: Model, first = 0): Explanation {
-  return explainNamedRejection(rejected, model, first, linkName(rejected, first));
+  return explainNamedRejection(rejected, model, first, linkName({ rejected }, first));
 }
 
 /** Like `explainRejection`, for a link that is called `name`. */
@@ -49,9 +50,16 @@ export function explainNamedRejection(
   return { ...reason, message: `${name}${predicate}: ${reason.message}` };
 }
 
-/** `link 3, 0000 ~ 0000 p0@1-p3`. */
-function linkName({ index, before, execution }: Rejected, first: number): string {
-  return `link ${index}, ${nameOf(before, first)} ~ ${nameOf(execution, first)}`;
+/** `link 3, 0000 ~ 0000 p0@1-p3`, with the author's names. In a statement, a link has no number. */
+export function linkName(
+  { rejected, names, isStatement }: Omit<Extract<ChainFault, { kind: 'rejected' }>, 'kind' | 'at'>,
+  first: number,
+): string {
+  const ends = [rejected.before, rejected.execution].map((execution, i) => {
+    const notation = nameOf(execution, first);
+    return names?.[i] === undefined ? notation : `${names[i]} (${notation})`;
+  });
+  return `${isStatement ? 'the link' : `link ${rejected.index},`} ${ends.join(' ~ ')}`;
 }
 
 export function explainClaimFault(

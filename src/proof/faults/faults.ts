@@ -117,25 +117,8 @@ function lackIn(fault: ChainFault): Lack | undefined {
   return code === 'claim.start' || code === 'claim.end' ? 'ends' : undefined;
 }
 
-export function unreadableFault({
-  diagnostic,
-  cause,
-  startsPiece,
-  lacksModel,
-  lacksInstance,
-  remedy,
-  sides,
-}: Unreadable): ChainFault {
-  return {
-    kind: 'unreadable',
-    ...(sides && { sides }),
-    diagnostic,
-    ...(cause && { cause }),
-    ...(startsPiece && { startsPiece }),
-    ...(lacksModel && { lacksModel }),
-    ...(lacksInstance && { lacksInstance }),
-    ...(remedy && { remedy }),
-  };
+export function unreadableFault({ isStatement: _, ...error }: Unreadable): ChainFault {
+  return { ...error, kind: 'unreadable' };
 }
 
 /** The faults found so far, the number of links read, and the number of valid ones. */
