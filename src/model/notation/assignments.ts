@@ -1,4 +1,4 @@
-import { LimitReached } from '../../support/work.js';
+import { LimitReached, type Work } from '../../support/work.js';
 import type { ClauseCondition } from './clause.js';
 import { regionsOf } from './existence.js';
 import { type IndexValues, modelValues, variablesOf } from './index-expression.js';
@@ -132,16 +132,15 @@ export class Assignments {
   }
 
   /**
-   * Whether any assignment satisfies the constraints.
+   * Returns the first assignment that satisfies the constraints, if there is one.
    * @throws LimitReached if there are too many to try
    */
-  exist(constraints: Constraints): boolean {
+  *first(constraints: Constraints): Work<VariableAssignment | undefined> {
     for (const assignment of this.of(constraints)) {
-      if (assignment) {
-        return true;
-      }
+      if (assignment) return assignment;
+      yield 0;
     }
-    return false;
+    return undefined;
   }
 
   /** The values to try for each variable. */

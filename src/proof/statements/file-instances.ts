@@ -3,7 +3,7 @@ import { formatName } from '../../model/notation/pattern.js';
 import { Connector } from '../../similarity/connect/connector.js';
 import type { Invalid } from '../../support/input/diagnostic.js';
 import { Reading } from '../../support/input/reading.js';
-import { LimitReached, type Work } from '../../support/work.js';
+import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import { settleScope } from './clause-scope.js';
 import { type ReadableInstances, withEllipses } from './instance-steps.js';
 import {
@@ -124,16 +124,8 @@ export function* exampleAt(
     'kind' in found ? undefined : found.lists.findLast((it) => startsAbove(it.statement));
   if (list) return { instance: list.instances[0]!, list };
   const statement = group.findLast(startsAbove)!;
-  try {
-    for (const first of definitions.assignments.of(constraintsOf(statement, definitions))) {
-      if (first === undefined) yield 0;
-      else
-        return {
-          instance: { statement, variables: variablesIn(statement, first), executions: [] },
-        };
-    }
-  } catch (error) {
-    if (!(error instanceof LimitReached)) throw error;
-  }
-  return undefined;
+  const constraints = constraintsOf(statement, definitions);
+  const first = yield* withinLimit(definitions.assignments.first(constraints));
+  if (first === undefined || first instanceof LimitReached) return undefined;
+  return { instance: { statement, variables: variablesIn(statement, first), executions: [] } };
 }

@@ -21,7 +21,7 @@ import { type TextLine, typedPosition } from '../../support/input/lines.js';
 import { read } from '../../support/input/reader.js';
 import { TextReader } from '../../support/input/text-reader.js';
 import { grouped } from '../../support/text/count.js';
-import { LimitReached } from '../../support/work.js';
+import { LimitReached, runToEnd, withinLimit } from '../../support/work.js';
 import { undefinedName } from '../read/hints/syntax-hint.js';
 import type { SuppliedModel } from '../read/model-line.js';
 import type { ChainHeader, Unreadable } from '../read/step.js';
@@ -145,18 +145,15 @@ class StatementReader implements ChainBody<StatementText> {
 
     const headings = this.#blocks.clauses;
     const conditions = conditionsIn(headings);
-    try {
-      const constraints = { variables: variablesOf(conditions), conditions, patterns: [] };
-      const block = { headings, isEmpty: !this.definitions.assignments.exist(constraints) };
-      for (const clause of heading) {
-        this.#headed.set(clause, block);
-        this.#layout.addHeading(clause);
-      }
-    } catch (thrown) {
-      if (thrown instanceof LimitReached) {
-        return tooManyAssignments(placeOf(first));
-      }
-      throw thrown;
+    const constraints = { variables: variablesOf(conditions), conditions, patterns: [] };
+    const assignment = runToEnd(withinLimit(this.definitions.assignments.first(constraints)));
+    if (assignment instanceof LimitReached) {
+      return tooManyAssignments(placeOf(first));
+    }
+    const block = { headings, isEmpty: assignment === undefined };
+    for (const clause of heading) {
+      this.#headed.set(clause, block);
+      this.#layout.addHeading(clause);
     }
 
     const isOther = (clause: ParsedTerm): boolean => !heading.includes(clause);

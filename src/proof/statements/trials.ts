@@ -3,7 +3,7 @@ import type { Definitions } from '../../model/notation/definitions.js';
 import type { IndexValues } from '../../model/notation/index-expression.js';
 import type { Connector } from '../../similarity/connect/connector.js';
 import type { Reading } from '../../support/input/reading.js';
-import { LimitReached, type Work } from '../../support/work.js';
+import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import { positionOf } from '../faults/faults.js';
 import { type ReadableInstances, withEllipses } from './instance-steps.js';
 import { type InstanceRoom, instancesWithin, wholeRoom } from './instances.js';
@@ -46,16 +46,8 @@ export class StatementTrials {
 
   /** The first values that satisfy some constraints. This is much quicker than a trial. */
   *firstValues(constraints: Constraints): Work<IndexValues | 'unknown' | undefined> {
-    try {
-      for (const found of this.#room.assignments.of(constraints)) {
-        if (found) return found.values;
-        yield 0;
-      }
-      return undefined;
-    } catch (error) {
-      if (error instanceof LimitReached) return 'unknown';
-      throw error;
-    }
+    const found = yield* withinLimit(this.#room.assignments.first(constraints));
+    return found instanceof LimitReached ? 'unknown' : found?.values;
   }
 
   *#check(statement: ChainStatement): Work<StatementTrial> {
