@@ -16,8 +16,8 @@ import { list } from '../../support/text/list.js';
 /** The built-in numbers. In a lemma, they are followed by its round and its numeric parameters. */
 const BUILT_IN_NUMBERS = ['n', 'f', 'rounds', 'alive'];
 
-/** A name resolution error and its path. It never escapes this file. */
-class ResolveError extends Error {
+/** A name resolution error and its path. It is only thrown within this file. */
+export class ResolveError extends Error {
   constructor(
     readonly code: Code,
     readonly path: Path,
@@ -28,20 +28,13 @@ class ResolveError extends Error {
   }
 }
 
-export type Resolved =
-  | { readonly kind: 'resolved'; readonly proof: Proof<number> }
-  | { readonly kind: 'invalid'; readonly fault: ResolveError };
-
 /** Resolves each name to a lemma, a process in scope, or a number. */
-export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
+export function resolve({ lemmas, theorem }: Proof<string>): Proof<number> | ResolveError {
   try {
     const resolved = lemmas.map((lemma, i) => resolveLemma(lemma, lemmas, ['lemmas', i]));
-    return {
-      kind: 'resolved',
-      proof: { lemmas: resolved, theorem: new Scope(lemmas, false).block(theorem, ['theorem']) },
-    };
+    return { lemmas: resolved, theorem: new Scope(lemmas, false).block(theorem, ['theorem']) };
   } catch (error) {
-    if (error instanceof ResolveError) return { kind: 'invalid', fault: error };
+    if (error instanceof ResolveError) return error;
     throw error;
   }
 }

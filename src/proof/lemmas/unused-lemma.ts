@@ -1,6 +1,6 @@
-import type { Statement } from '../../kernel/proof/proof.js';
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import { quote } from '../../support/text/json.js';
+import { usesIn } from './errors/recursion.js';
 import type { ReadProof } from './format/result.js';
 
 /**
@@ -8,11 +8,11 @@ import type { ReadProof } from './format/result.js';
  * lemmas. The kernel checks only the cases that the theorem reaches, so such a lemma may be false.
  */
 export function unusedLemma({ proof, at }: ReadProof): Diagnostic | undefined {
-  const used = new Set(lemmasIn(proof.theorem));
+  const used = new Set(usesIn(proof.theorem).map(({ lemma }) => lemma));
   // A loop over a set also visits what is added on the way.
   for (const index of used) {
-    for (const next of lemmasIn(proof.lemmas[index]?.body ?? [])) {
-      used.add(next);
+    for (const use of usesIn(proof.lemmas[index]?.body ?? [])) {
+      used.add(use.lemma);
     }
   }
 
@@ -24,17 +24,4 @@ export function unusedLemma({ proof, at }: ReadProof): Diagnostic | undefined {
   const message = `the theorem never uses the lemma ${quote(lemma.name)}, so it was not checked`;
   const hint = 'use the lemma in the theorem or in a lemma that the theorem uses, or delete it';
   return diagnosticOf('proof.unused-lemma', at(['lemmas', index]), message, hint);
-}
-
-/** The indices of the lemmas that a block uses, in any branch. */
-function lemmasIn(block: readonly Statement<number>[]): readonly number[] {
-  return block.flatMap((statement) => {
-    if (statement.kind === 'use') {
-      return statement.lemma;
-    }
-    if (statement.kind === 'if') {
-      return lemmasIn([...statement.then, ...statement.otherwise]);
-    }
-    return 'body' in statement ? lemmasIn(statement.body) : [];
-  });
 }

@@ -7,7 +7,7 @@ import type { ProofVerdict } from '../../../src/kernel/proof/verdict.js';
 import { checkingProof } from '../../../src/proof/lemmas/check.js';
 import { readProof } from '../../../src/proof/lemmas/format/read.js';
 import type { ReadProof } from '../../../src/proof/lemmas/format/result.js';
-import { resolve } from '../../../src/proof/lemmas/resolve.js';
+import { ResolveError, resolve } from '../../../src/proof/lemmas/resolve.js';
 import { textbookProof } from '../../../src/proof/lemmas/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
 
@@ -42,5 +42,5 @@ export function check(proof: Proof<number>, model: Model, claim?: Claim): ProofV
 /** With its names resolved, where they can be. */
 export function resolvedOf(proof: Proof<string>): Proof<number> | undefined {
   const resolved = resolve(proof);
-  return resolved.kind === 'resolved' ? resolved.proof : undefined;
+  return resolved instanceof ResolveError ? undefined : resolved;
 }

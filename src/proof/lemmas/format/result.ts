@@ -2,7 +2,7 @@ import type { Model, Path } from '../../../kernel/model/model.js';
 import type { Proof } from '../../../kernel/proof/proof.js';
 import { type Invalid, invalid, type Position } from '../../../support/input/diagnostic.js';
 import type { Reading } from '../../../support/input/reading.js';
-import { resolve } from '../resolve.js';
+import { ResolveError, resolve } from '../resolve.js';
 
 /** The text of a proof, and how it was read. */
 export type ProofSource = NonNullable<ReadProof['source']>;
@@ -30,8 +30,8 @@ export function resolved(
   model: Model | undefined,
   at: (path: Path) => Position,
 ): ProofResult {
-  const result = resolve(written);
-  if (result.kind === 'resolved') return { kind: 'proof', written, proof: result.proof, model, at };
-  const { code, path, message, hint } = result.fault;
-  return invalid(code, at(path), message, hint);
+  const proof = resolve(written);
+  return proof instanceof ResolveError
+    ? invalid(proof.code, at(proof.path), proof.message, proof.hint)
+    : { kind: 'proof', written, proof, model, at };
 }
