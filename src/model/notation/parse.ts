@@ -1,7 +1,7 @@
 import { isTextbookName } from './definitions.js';
 import { type Notation, type NotationFault, parseExecution } from './notation.js';
 import { PatternFault, parsePattern } from './parse-pattern.js';
-import type { ExecutionPattern, NamePattern } from './pattern.js';
+import { bareNameOf, type ExecutionPattern, type NamePattern } from './pattern.js';
 
 /*
  * The parser for an execution that a person has typed, wherever that is. Plain notation is the
@@ -51,7 +51,5 @@ export function textbookNameIn(text: string): NamePattern | undefined {
 /** Parses a text that is only a name, such as `A_1`. Returns undefined for anything else. */
 export function nameIn(text: string): NamePattern | undefined {
   const parsed = parseTyped(text);
-  if (parsed.kind !== 'pattern' || parsed.pattern.failures.length > 0) return undefined;
-  const { start } = parsed.pattern;
-  return start.kind === 'name' ? start : undefined;
+  return parsed.kind === 'pattern' ? bareNameOf(parsed.pattern) : undefined;
 }

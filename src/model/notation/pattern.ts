@@ -103,6 +103,13 @@ export function formatPattern({ start, failures }: ExecutionPattern, values?: In
   return [head, ...written].join(' ');
 }
 
+/** The name that a pattern consists of, unless it also has failures. */
+export function bareNameOf(pattern: ExecutionPattern | undefined): NamePattern | undefined {
+  return pattern?.start.kind === 'name' && pattern.failures.length === 0
+    ? pattern.start
+    : undefined;
+}
+
 export function formatName(name: NamePattern): string {
   return formatPattern({ start: name, failures: [], variables: [], at: 0 });
 }

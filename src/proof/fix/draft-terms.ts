@@ -75,6 +75,12 @@ export function termIndexAt(terms: readonly DraftTerm[], { line, column }: Posit
   );
 }
 
+/** Whether a step is on a single line, on which no other term starts. */
+export function hasOwnLine({ sign, body }: DraftTerm, terms: readonly DraftTerm[]): boolean {
+  const onLine = terms.filter((term) => (term.sign ?? term.body).line === body.line);
+  return sign?.line === body.line && onLine.length === 1;
+}
+
 /** Collects the terms of each line instead of checking them. */
 class TermGrammar extends ChainGrammar<true, ChainBody<true>> {
   readonly terms: DraftTerm[] = [];

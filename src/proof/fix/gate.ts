@@ -6,7 +6,7 @@ import type { FixEdit } from '../../support/input/diagnostic.js';
 import { editedLines, fixOf } from '../../support/input/fix.js';
 import { type Input, openInput } from '../../support/input/input.js';
 import type { Reading } from '../../support/input/reading.js';
-import { checkChain } from '../check/check-chain.js';
+import { checkAgain } from '../check/check-again.js';
 import type { CheckedChain, CheckedSource } from '../check/checked-chain.js';
 import type { ChainCheckOptions } from '../check/options.js';
 import { type ChainFault, codeOf } from '../faults/faults.js';
@@ -200,9 +200,8 @@ export class EditGate {
     return tallyOf(read.text, options, budget, share);
   }
 
-  async #check(lines: readonly string[], options: ChainCheckOptions): Promise<CheckedChain> {
-    const verdictOnly = { ...options, all: false, keep: undefined, pool: undefined };
-    return checkChain(await this.#open(lines), verdictOnly);
+  #check(lines: readonly string[], options: ChainCheckOptions): Promise<CheckedChain> {
+    return checkAgain({ ...this.chain.source, text: lines.join('\n'), options }, { all: false });
   }
 
   #open(lines: readonly string[]): Promise<Input> {

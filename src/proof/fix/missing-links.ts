@@ -21,6 +21,7 @@ import {
   replacing,
   tokensOf,
 } from './draft.js';
+import { hasOwnLine } from './draft-terms.js';
 import type { OwnNotation } from './own-notation.js';
 import { describeRoute } from './route.js';
 
@@ -78,9 +79,7 @@ function stepLike(
 ): FixEdit {
   const { sign, body } = terms[failing]!;
   const { line, from, to } = sign!;
-  const isAlone =
-    body.line === line &&
-    terms.filter((term) => (term.sign ?? term.body).line === line).length === 1;
+  const isAlone = hasOwnLine(terms[failing]!, terms);
   const code = lines.with(
     line - 1,
     isAlone ? codeIn(lines[line - 1]) : lines[line - 1]!.slice(0, to),

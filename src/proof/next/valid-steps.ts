@@ -8,12 +8,7 @@ import type { KeptStep, StepKeeper } from '../check/kept-steps.js';
 export async function validSteps(
   source: Parameters<typeof checkAgain>[0],
 ): Promise<readonly KeptStep[]> {
-  const checked = await checkAgain(source, {
-    all: false,
-    gaps: 'reject',
-    pool: undefined,
-    keep: keepLinkedSteps,
-  });
+  const checked = await checkAgain(source, { all: false, gaps: 'reject', keep: keepLinkedSteps });
   return checked.steps;
 }
 

@@ -1,7 +1,9 @@
 import type { Execution, Model } from '../../kernel/index.js';
 import type { MessageSlot } from '../../model/failures/delivery.js';
+import { canonical } from '../../model/notation/same-execution.js';
 import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { linkChanges } from '../../similarity/link/link-reason.js';
+import { groupBy } from '../../support/collections/groups.js';
 
 /**
  * What differs between the two ends of a step. Titles play no part, as an author may choose any.
@@ -35,14 +37,17 @@ const MAX_SENDERS = 3;
 export function effectOf(model: Model, first: Execution, last: Execution): Effect {
   const relaxed: Model =
     model.failures === 'one-per-round' ? { ...model, failures: 'crash' } : model;
-  const comparison = compare(relaxed, withLateCrashes(first, model), withLateCrashes(last, model));
+  const comparison = compare(
+    relaxed,
+    canonical(first, model.rounds),
+    canonical(last, model.rounds),
+  );
   const changes = linkChanges(comparison).filter((it) => it.kind !== 'fault');
   if (changes.length === 0) return { ...MIXED, kind: 'idle' };
   if (changes.some((it) => it.kind === 'input'))
     return changes.length > 1 ? MIXED : { ...MIXED, kind: 'input', process: changes[0]!.process };
   const messages = changes.flatMap((it) => ('messages' in it ? it.messages : []));
-  const senders = [...new Set(messages.map((it) => it.from))]
-    .map((process) => messages.filter((it) => it.from === process))
+  const senders = [...groupBy(messages, (it) => it.from).values()]
     .map((sent) => senderEffect(sent, comparison))
     .sort((a, b) => a.round - b.round);
   const main = senders[0]!;
@@ -64,16 +69,6 @@ function senderEffect(messages: readonly MessageSlot[], comparison: Comparison):
   if (earliest.length === messages.length) return { ...effect, kind: 'messages' };
   const isCrash = isSilent({ ...effect, round: round + 1 }, comparison);
   return isCrash ? { ...effect, receivers: earliest, kind: 'compound' } : MIXED;
-}
-
-/** Writes a crash that reaches everyone as silence from the next round, which looks the same. */
-export function withLateCrashes(execution: Execution, { n, rounds }: Model): Execution {
-  const crashes = execution.crashes.map((crash) =>
-    crash.round < rounds && crash.reaches.length === n - 1
-      ? { ...crash, round: crash.round + 1, reaches: [] }
-      : crash,
-  );
-  return { ...execution, crashes };
 }
 
 /**

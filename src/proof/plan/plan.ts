@@ -1,5 +1,6 @@
 import type { Execution, Model } from '../../kernel/index.js';
 import { formatExecution } from '../../model/notation/notation.js';
+import { canonical } from '../../model/notation/same-execution.js';
 import { stepsFrom } from '../../similarity/chain/chain.js';
 import { changesBetween } from '../../similarity/chain/changes-between.js';
 import { type Link, stepActionOf } from '../../similarity/chain/derivation.js';
@@ -7,7 +8,6 @@ import type { Work } from '../../support/work.js';
 import { groupSteps } from '../levels/group-steps.js';
 import { ProofLevel } from '../levels/level.js';
 import { contradictionAt } from '../levels/level-words.js';
-import { withLateCrashes } from './effect.js';
 import { loopsIn, MethodCheck, type Turn } from './loops.js';
 import { Irregular, type PlanSegment, wholeSegment } from './segments.js';
 
@@ -99,7 +99,7 @@ export function* planOf(whole: ProofLevel): Work<Plan | undefined> {
 function regrouped({ chain }: ProofLevel): ProofLevel {
   const steps = [...stepsFrom({ ...chain, name: () => '' })];
   const { model } = chain;
-  const plain = steps.map((it) => withLateCrashes(it.execution, model));
+  const plain = steps.map((it) => canonical(it.execution, model.rounds));
   const links = steps.slice(1).map(
     ({ witness }, i): Link => ({
       kind: 'link',

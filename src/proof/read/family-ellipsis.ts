@@ -4,6 +4,7 @@ import { type Definitions, indicesOf, isTextbookName } from '../../model/notatio
 import { IndexSum, type IndexValues, modelValues } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import {
+  bareNameOf,
   type ExecutionPattern,
   formatPattern,
   type NamePattern,
@@ -29,7 +30,9 @@ export class FamilyEllipsis {
     variables: IndexValues | undefined,
     definitions: Definitions,
   ): FamilyEllipsis | undefined {
-    const [one, other] = [bareName(from), bareName(to)];
+    const [one, other] = [from, to].map(
+      ({ value }) => value.kind === 'pattern' && bareNameOf(value.pattern),
+    );
     if (!one || !other) return undefined;
     const first = inFamilyOf(other, one, definitions);
     const last = inFamilyOf(one, other, definitions);
@@ -90,11 +93,6 @@ export class FamilyEllipsis {
     }
     return undefined;
   }
-}
-
-function bareName({ value }: ParsedTerm): NamePattern | undefined {
-  const { start, failures } = value.kind === 'pattern' ? value.pattern : {};
-  return start?.kind === 'name' && failures?.length === 0 ? start : undefined;
 }
 
 /** Opposite α_j^i, the name α^i counts as α_0^i. Opposite β_j^i, so does α^{i+1} as β_0^i. */

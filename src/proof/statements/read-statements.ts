@@ -9,6 +9,7 @@ import {
 import { variablesOf } from '../../model/notation/index-expression.js';
 import { executionOf } from '../../model/notation/instantiate.js';
 import {
+  bareNameOf,
   type ExecutionPattern,
   formatName,
   formatPattern,
@@ -387,12 +388,6 @@ class StatementReader implements ChainBody<StatementText> {
 /** Whether a pattern is plain notation, or a name with no variable but i. */
 function mayBeInTurn({ start, failures, variables }: ExecutionPattern): boolean {
   return start.kind !== 'inputs' && failures.length === 0 && variables.every((it) => it === 'i');
-}
-
-function bareNameOf(pattern: ExecutionPattern | undefined): NamePattern | undefined {
-  return pattern?.start.kind === 'name' && pattern.failures.length === 0
-    ? pattern.start
-    : undefined;
 }
 
 /** Undefined unless `head` is a name, each index of which is one variable or has none. */
