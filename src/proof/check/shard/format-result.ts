@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { formatExecution } from '../../../model/notation/notation.js';
 import { normalizeModel } from '../../../model/variant.js';
-import { jsonDocument } from '../../../support/text/json.js';
+import { jsonDocument, sortedJson } from '../../../support/text/json.js';
 import { formatShard, type ShardOutcome, type ShardResult } from './shard.js';
 
 /**
@@ -43,17 +43,6 @@ function outcomeData(outcome: ShardOutcome): object {
  * detects accidental changes, not forgery.
  */
 export function digestOf(data: object): string {
-  return `sha256:${createHash('sha256').update(canonical(data)).digest('hex')}`;
-}
-
-/**
- * JSON with sorted keys and no whitespace. This is enough because a result contains no arrays, and
- * its only numbers are small integers.
- */
-function canonical(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const members = Object.entries(value)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, member]) => `${JSON.stringify(key)}:${canonical(member)}`);
-  return `{${members.join(',')}}`;
+  // Sorting the keys is enough, because the only numbers in a result are small integers.
+  return `sha256:${createHash('sha256').update(sortedJson(data)).digest('hex')}`;
 }

@@ -78,7 +78,6 @@ export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult
   if (inconsistent) return { kind: 'invalid', ...inconsistent };
   return (
     findRejected(sorted) ??
-    findShardWithGap(sorted) ??
     findGap(sorted) ??
     findUnfinished(sorted) ??
     finalVerdict(first.result.model, sorted, claim)
@@ -91,26 +90,21 @@ const NO_RESULTS: Diagnostic = {
   message: 'no shard results found',
 };
 
+/** A shard is saved with a gap only if the rest of it is valid, so any other fault comes first. */
 function findRejected(sorted: readonly FiledShard[]): MergeResult | undefined {
-  for (const filed of sorted) {
-    const { outcome, shard } = filed.result;
-    if (outcome.kind !== 'rejected' || outcome.fault.code === 'claim.gap') continue;
-    const { code, message: reason } = outcome.fault;
-    const message = `shard ${formatShard(shard)} was rejected: ${code}: ${reason}`;
-    return rejectedAt(filed, 'fault', 'merge.rejected', { message });
-  }
-  return undefined;
-}
-
-/** A shard is saved with this fault only if the rest of it is valid. */
-function findShardWithGap(sorted: readonly FiledShard[]): MergeResult | undefined {
+  let firstGap: MergeResult | undefined;
   for (const filed of sorted) {
     const { outcome, shard } = filed.result;
     if (outcome.kind !== 'rejected') continue;
-    const message = `shard ${formatShard(shard)} has a gap: ${outcome.fault.message}`;
-    return rejectedAt(filed, 'fault', 'claim.gap', { message });
+    const { code, message: reason } = outcome.fault;
+    if (code !== 'claim.gap') {
+      const message = `shard ${formatShard(shard)} was rejected: ${code}: ${reason}`;
+      return rejectedAt(filed, 'fault', 'merge.rejected', { message });
+    }
+    const message = `shard ${formatShard(shard)} has a gap: ${reason}`;
+    firstGap ??= rejectedAt(filed, 'fault', code, { message });
   }
-  return undefined;
+  return firstGap;
 }
 
 /** The codes that say what a chain lacks, and not that something in it is false. */
@@ -193,10 +187,10 @@ function finalVerdict(
 ): MergeResult {
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];
-  const provesBackwards =
-    mayProveBackwards(model, start, { claim }) && areOppositeEnds(model, start, end);
+  const mayBeBackwards = mayProveBackwards(model, start, { claim });
+  const provesBackwards = mayBeBackwards && areOppositeEnds(model, start, end);
   const proven = provesBackwards ? 'bound' : claimOf(model, start, end);
-  if (claim === 'bound' && proven !== 'bound' && mayProveBackwards(model, start, { claim })) {
+  if (claim === 'bound' && proven !== 'bound' && mayBeBackwards) {
     const wanted = briefExecution(allPropose(model.n, 0));
     const message = `the chain ends at ${briefExecution(end)}, not at ${wanted}`;
     return rejectedAt(sorted.at(-1)!, 'end', 'claim.end', { message });
