@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import { addToGroup } from '../../support/collections/groups.js';
 import { once } from '../../support/collections/lazy.js';
 import { Assignments } from './assignments.js';
 import type { ClauseCondition } from './clause.js';
@@ -45,7 +46,8 @@ interface OrderedDefinition extends Definition {
 }
 
 /** The definitions of a family, arranged so that a lookup need not try them all. */
-interface FamilyIndex {
+interface Family {
+  readonly all: OrderedDefinition[];
   /** Those that define one member, by its indices. */
   readonly single: Map<number | string, OrderedDefinition[]>;
   readonly withVariables: OrderedDefinition[];
@@ -67,8 +69,7 @@ const REGION_COST = 200;
  */
 export class Definitions implements PatternContext {
   readonly assignments: Assignments = new Assignments(this);
-  readonly #families = new Map<string, OrderedDefinition[]>();
-  readonly #indexes = new Map<readonly OrderedDefinition[], FamilyIndex>();
+  readonly #families = new Map<string, Family>();
   /** The members of each family, by the order of its last definition that is visible. */
   readonly #regions = new Map<number, Region>();
   /** The author's definitions, in their order. */
@@ -92,13 +93,13 @@ export class Definitions implements PatternContext {
   }
 
   /** The family that a name means. 𝒞 and C stand for each other if only one is defined so far. */
-  #familyFor(name: NamePattern, visible: number): readonly OrderedDefinition[] | undefined {
+  #familyFor(name: NamePattern, visible: number): Family | undefined {
     const own = this.#families.get(familyOf(name));
-    if (own && own[0]!.order < visible) return own;
+    if (own && own.all[0]!.order < visible) return own;
     if (isTextbookName(name)) return undefined;
     const plain = familyOf(name).normalize('NFKC');
     return [...this.#families].find(
-      ([key, [first]]) => first!.order < visible && key.normalize('NFKC') === plain,
+      ([key, { all }]) => all[0]!.order < visible && key.normalize('NFKC') === plain,
     )?.[1];
   }
 
@@ -109,7 +110,7 @@ export class Definitions implements PatternContext {
   /** The defined names with a letter. */
   namesWith(letter: string): readonly NamePattern[] {
     return [...this.#families.values()]
-      .map(([it]) => it!.name)
+      .map(({ all }) => all[0]!.name)
       .filter((it) => it.letter === letter);
   }
 
@@ -117,7 +118,6 @@ export class Definitions implements PatternContext {
     const order = this.all.push({ name, body, conditions, line }) - 1;
     const { model, first } = this;
     const member: PatternContext['member'] = (...given) => this.#member(order, ...given);
-    const family = this.#families.get(familyOf(name)) ?? [];
     const fixed = indicesOf(name).map((it) =>
       it.variables.length > 0 ? undefined : it.valueIn(modelValues(model)),
     );
@@ -139,37 +139,30 @@ export class Definitions implements PatternContext {
       fixed,
       members: new Map(),
     };
-    family.push(definition);
-    this.#families.set(familyOf(name), family);
-    this.#addToIndex(family, definition);
+    this.#addToFamily(definition);
   }
 
-  #addToIndex(family: readonly OrderedDefinition[], definition: OrderedDefinition): void {
-    const index: FamilyIndex = this.#indexes.get(family) ?? {
-      single: new Map(),
-      withVariables: [],
-    };
-    this.#indexes.set(family, index);
+  #addToFamily(definition: OrderedDefinition): void {
+    const { name, fixed } = definition;
+    const empty: Family = { all: [], single: new Map(), withVariables: [] };
+    const family = this.#families.get(familyOf(name)) ?? empty;
+    this.#families.set(familyOf(name), family);
 
-    const { fixed } = definition;
+    family.all.push(definition);
     if (fixed.every((value) => value !== undefined)) {
-      const key = keyOf(fixed);
-      index.single.set(key, [...(index.single.get(key) ?? []), definition]);
+      addToGroup(family.single, keyOf(fixed), definition);
     } else {
-      index.withVariables.push(definition);
+      family.withVariables.push(definition);
     }
   }
 
   /** The definitions of a family that may give the member with these indices, in their order. */
-  #definitionsFor(
-    family: readonly OrderedDefinition[],
-    indices: readonly number[],
-  ): readonly OrderedDefinition[] {
-    const index = family.length > 1 ? this.#indexes.get(family) : undefined;
-    if (index === undefined) return family;
-    const single = index.single.get(keyOf(indices));
-    if (single === undefined) return index.withVariables;
-    return [...single, ...index.withVariables].sort((one, other) => one.order - other.order);
+  #definitionsFor(family: Family, indices: readonly number[]): readonly OrderedDefinition[] {
+    if (family.all.length === 1) return family.all;
+
+    const single = family.single.get(keyOf(indices));
+    if (single === undefined) return family.withVariables;
+    return [...single, ...family.withVariables].sort((one, other) => one.order - other.order);
   }
 
   /**
@@ -202,7 +195,7 @@ export class Definitions implements PatternContext {
    * @throws LimitReached
    */
   regionOf(name: NamePattern, visible = this.all.length): Region {
-    const family = this.#familyFor(name, visible)?.filter((it) => it.order < visible);
+    const family = this.#familyFor(name, visible)?.all.filter((it) => it.order < visible);
     if (family === undefined) return textbookRegion(name);
     const key = family.at(-1)!.order;
     if (!this.#regions.has(key)) {
@@ -235,33 +228,31 @@ export class Definitions implements PatternContext {
   /** @param visible the number of definitions that the name can see */
   #member(visible: number, name: NamePattern, values: IndexValues, at: number): PatternInstance {
     const { model } = this;
-    const family = this.#familyFor(name, visible) ?? [];
-    const isOwn = family.length > 0;
+    const family = this.#familyFor(name, visible);
     const indices = valuesOf(name, values);
-    for (const definition of this.#definitionsFor(family, indices)) {
+    for (const definition of family ? this.#definitionsFor(family, indices) : []) {
       const found = definition.order < visible && this.#memberOf(definition, indices);
       if (found) return found;
     }
-    const found = isOwn ? undefined : textbookMember(name, indices, model);
-    const own = family.length > 1 ? "its family's definitions, from" : 'its definition on';
+    const found = family ? undefined : textbookMember(name, indices, model);
+    const own =
+      family && family.all.length > 1 ? "its family's definitions, from" : 'its definition on';
     const why = (): Explanation => ({
       message: `there is no execution ${formatName(name)} with n=${model.n}`,
-      hint: isOwn
-        ? `see ${own} line ${family[0]!.line}`
+      hint: family
+        ? `see ${own} line ${family.all[0]!.line}`
         : (nameRangeHint(name, values, model) ?? namesHint(model)),
     });
     const cause = (): string =>
-      isOwn
-        ? this.#whyNoMember(
-            family.filter((it) => it.order < visible),
-            indices,
-          )
+      family
+        ? this.#whyNoMember(family, visible, indices)
         : `its indices run from 0 to n−1 = ${model.n - 1}, except in α^n`;
     return found ?? { kind: 'missing', at, why, cause };
   }
 
-  #whyNoMember(family: readonly OrderedDefinition[], indices: readonly number[]): string {
-    for (const { name, body, conditions, line, context } of family) {
+  #whyNoMember(family: Family, visible: number, indices: readonly number[]): string {
+    const definitions = family.all.filter((it) => it.order < visible);
+    for (const { name, body, conditions, line, context } of definitions) {
       const values = this.#bind(name, indices);
       if (values === undefined) continue;
       const instance = instantiate(body, values, context);
@@ -303,7 +294,7 @@ export class Definitions implements PatternContext {
   #remember(size: number): void {
     this.#remembered += size;
     if (this.#remembered <= MAX_REMEMBERED) return;
-    for (const family of this.#families.values()) for (const it of family) it.members.clear();
+    for (const family of this.#families.values()) for (const it of family.all) it.members.clear();
     this.#remembered = 0;
   }
 }
