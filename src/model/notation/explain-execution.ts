@@ -92,6 +92,7 @@ export function explainExecutionFault(
   model: Partial<Model> | undefined,
   first = 0,
 ): Explanation {
+  const name = (process: number): string => `p${process + first}`;
   switch (fault.code) {
     case 'execution.inputs-length':
       return {
@@ -102,57 +103,55 @@ export function explainExecutionFault(
         hint: `write one digit (${valuesText(model)}) per process, starting with p${first}`,
       };
     case 'execution.input-value':
-      return { message: `p${fault.process + first}'s input must be ${valuesText(model)}` };
+      return { message: `${name(fault.process)}'s input must be ${valuesText(model)}` };
     case 'execution.process-range':
-      return { message: `there is no p${fault.found + first}${processesText(first, model)}` };
+      return { message: `there is no ${name(fault.found)}${processesText(first, model)}` };
     case 'execution.round-range':
       return {
         message:
-          `${failureText(fault, first, model)} in round ` +
+          `${failureText(fault, name(fault.process), model)} in round ` +
           `${fault.found}, but ${range('round', 1, model?.rounds ?? 0)}`,
         hint: roundRangeHint(fault.found, model),
       };
     case 'execution.crashed-twice':
       return {
-        message: `p${fault.process + first} crashes twice`,
+        message: `${name(fault.process)} crashes twice`,
         hint:
           'keep only its earliest crash, and list all the processes that it misses there, as in ' +
           `"p${first}@1-p${first + 1},p${first + 2}"`,
       };
     case 'execution.reaches-itself':
-      return { message: `p${fault.process + first} does not send messages to itself` };
+      return { message: `${name(fault.process)} does not send messages to itself` };
     case 'execution.reached-twice':
       if (isByzantine(model ?? {}) && !isCrash(fault))
         return {
-          message:
-            `p${fault.process + first} sends p${fault.reached + first} ` +
-            'two messages in one round',
+          message: `${name(fault.process)} sends ${name(fault.reached)} two messages in one round`,
           hint: 'list each receiver once per round',
         };
       return {
         message:
-          `p${fault.reached + first} is listed twice in ` +
-          `${isCrash(fault) ? 'the crash' : 'an omission'} of p${fault.process + first}`,
+          `${name(fault.reached)} is listed twice in ` +
+          `${isCrash(fault) ? 'the crash' : 'an omission'} of ${name(fault.process)}`,
       };
     case 'execution.crash-round-taken':
-      return crashRoundTaken(`p${fault.process + first}`, fault.round, model);
+      return crashRoundTaken(name(fault.process), fault.round, model);
     case 'execution.unclean-crash': {
-      const crash = `p${fault.process + first}@${fault.round}`;
+      const crash = `${name(fault.process)}@${fault.round}`;
       return {
         message:
-          `p${fault.process + first}'s crash reaches p${fault.reached + first} but not ` +
-          `p${fault.missed + first}, so it is not clean`,
+          `${name(fault.process)}'s crash reaches ${name(fault.reached)} but not ` +
+          `${name(fault.missed)}, so it is not clean`,
         hint: `write "${crash}" to reach no process, or "${crash}-" to reach all`,
       };
     }
     case 'execution.omission-kind':
       return {
-        message: `${omissionText(fault, first)}, but ${allowedFailures(first, model)}`,
+        message: `${omissionText(fault.kind, name(fault.process))}, but ${allowedFailures(first, model)}`,
         hint: `set failures to ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':
       return {
-        message: `p${fault.process + first}'s round-${fault.round} omissions are listed twice`,
+        message: `${name(fault.process)}'s round-${fault.round} omissions are listed twice`,
         hint: 'combine them into one comma-separated list',
       };
     case 'execution.too-many-crashes':
@@ -176,16 +175,11 @@ export function explainExecutionFault(
   }
 }
 
-function failureText(
-  fault: ExecutionFault & { process: number },
-  first: number,
-  model: Partial<Model> = {},
-): string {
-  if (isCrash(fault)) return `p${fault.process + first} crashes`;
-  if (isByzantine(model)) return `p${fault.process + first} deviates from the algorithm`;
-  return failuresOf(model).blamesProcesses
-    ? `p${fault.process + first} omits messages`
-    : `p${fault.process + first}'s messages are lost`;
+function failureText(fault: ExecutionFault, name: string, model: Partial<Model> = {}): string {
+  if (isCrash(fault)) return `${name} crashes`;
+  if (isByzantine(model)) return `${name} deviates from the algorithm`;
+  const { blamesProcesses } = failuresOf(model);
+  return blamesProcesses ? `${name} omits messages` : `${name}'s messages are lost`;
 }
 
 function roundRangeHint(round: number, { rounds }: Partial<Model> = {}): string {
@@ -196,13 +190,8 @@ function roundRangeHint(round: number, { rounds }: Partial<Model> = {}): string 
     : `use a round from 1 to ${rounds ?? 'the last one'}`;
 }
 
-function omissionText(
-  { process, kind }: { process: number; kind: OmissionKind },
-  first: number,
-): string {
-  return isFault(kind)
-    ? `p${process + first} omits to ${kind}`
-    : `the network loses p${process + first}'s messages`;
+function omissionText(kind: OmissionKind, name: string): string {
+  return isFault(kind) ? `${name} omits to ${kind}` : `the network loses ${name}'s messages`;
 }
 
 function crashLimit(first: number, model: Partial<Model> = {}): string {

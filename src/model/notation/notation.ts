@@ -152,7 +152,7 @@ class Parser {
   readonly #forgeries = new Map<string, number>();
   #at = 0;
   /** The column of the longest prefix of `wanted` marked so far, and that prefix's length. */
-  #column: number;
+  column: number;
   #matchedDepth = 0;
 
   /**
@@ -167,7 +167,7 @@ class Parser {
     readonly processes?: number,
     readonly readsForgeries = false,
   ) {
-    this.#column = offset + 1;
+    this.column = offset + 1;
   }
 
   execution(): Notation {
@@ -359,7 +359,7 @@ class Parser {
   #markAt(at: number, path: Path): void {
     if (path.length <= this.#matchedDepth || path.some((key, i) => key !== this.wanted[i])) return;
     this.#matchedDepth = path.length;
-    this.#column = this.offset + at + 1;
+    this.column = this.offset + at + 1;
   }
 
   #expected(expected: string): Notation {
@@ -374,11 +374,6 @@ class Parser {
     const isHere = fault.path.length === 0 || this.wanted.length > 0;
     const column = isHere ? this.offset + this.#at + 1 : columnOf(this, fault.path);
     return { kind: 'invalid', fault: { kind: 'execution', column, fault } };
-  }
-
-  /** The column of the item at `wanted`. */
-  get column(): number {
-    return this.#column;
   }
 }
 
@@ -403,9 +398,9 @@ export function quotedNamed(execution: Execution, names: Names): string {
   return format(execution, names);
 }
 
-/** Like `quotedNamed`, for processes that are numbered from `first`. */
-export function quotedExecution(execution: Execution, first = 0): string {
-  return quotedNamed(execution, { first });
+/** Like `quotedNamed`, in the default names. */
+export function quotedExecution(execution: Execution): string {
+  return quotedNamed(execution, DEFAULT_NAMES);
 }
 
 /** Like `briefExecution`, in the reader's names. */

@@ -43,23 +43,14 @@ export function parsePattern(
     return patternOf({ kind: 'name', letter: name.letter, lower, upper }, [], offset);
   }
   const parser = new PatternParser(withPlainScripts(new EditedText(text)), offset, first);
-  try {
-    const pattern = parser.pattern();
-    return parser.isGeneral ? pattern : undefined;
-  } catch (error) {
-    if (!(error instanceof PatternFault)) throw error;
-    return parser.isGeneral ? error : undefined;
-  }
+  const parsed = parser.parse();
+  return parser.isGeneral ? parsed : undefined;
 }
 
 /** The tokens of an execution in any notation, up to its first error. */
 export function patternTokens(text: string, offset: number): readonly NotationToken[] {
   const parser = new PatternParser(new EditedText(text), offset, 0);
-  try {
-    parser.pattern();
-  } catch (error) {
-    if (!(error instanceof PatternFault)) throw error;
-  }
+  parser.parse();
   return parser.tokens;
 }
 
@@ -94,7 +85,7 @@ const TO = sticky(String.raw` *(?:, *${ELLIPSIS} *,?|${ELLIPSIS}|\.\.) *`);
 
 const AN_INDEX = 'a number, a variable, or a sum in braces';
 
-/** Parses one pattern, with a single call to `pattern`. @throws PatternFault */
+/** Parses one pattern, with a single call to `parse`. Its private methods throw a `PatternFault`. */
 class PatternParser {
   /** Whether the text has anything that plain notation lacks. */
   isGeneral = false;
@@ -107,7 +98,16 @@ class PatternParser {
     readonly first: number,
   ) {}
 
-  pattern(): ExecutionPattern {
+  parse(): ExecutionPattern | PatternFault {
+    try {
+      return this.#pattern();
+    } catch (error) {
+      if (error instanceof PatternFault) return error;
+      throw error;
+    }
+  }
+
+  #pattern(): ExecutionPattern {
     const start = this.#name() ?? { kind: 'inputs', runs: this.#runs() };
     const failures: FailureTemplate[] = [];
     while (this.#take(/[ \t]+/y) && !this.#isAtEnd) failures.push(this.#failure());

@@ -14,11 +14,11 @@ import { others, truncatedNotation } from './notation.js';
  * Whatever reads a name uses `textbookExecution`, and `textbookNameOf` is its inverse.
  */
 
-/** A name whose indices are not evaluated yet, as in α_{n-1}^i. */
-interface TextbookName {
+/** A name with the values of its indices, or with their text, as in α_{n-1}^i. */
+interface TextbookName<Index> {
   readonly letter: 'α' | 'β';
-  readonly i: string;
-  readonly j: string | undefined;
+  readonly i: Index;
+  readonly j: Index | undefined;
 }
 
 /** The part of a model that decides which names exist. */
@@ -37,7 +37,7 @@ const NAME_START = /^[\s{}$\\]*(?:[ab]|[^\0-\x7f])/;
 const MAX_LENGTH = 200;
 
 /** Reads a name such as `α_1^2`, `alpha_1^2`, `a_1^2`, `\alpha^{i+1}_{n-1}` or `α₁²`. */
-export function parseTextbookName(text: string): TextbookName | undefined {
+export function parseTextbookName(text: string): TextbookName<string> | undefined {
   if (!NAME_START.test(text) || text.trim().length > MAX_LENGTH) return undefined;
   const [, alpha, before, i, after] = NAME.exec(plainName(text)) ?? [];
   if (i === undefined || (before && after)) return undefined;
@@ -56,15 +56,8 @@ function plainName(text: string): string {
     .replace(/[{}$]/g, '');
 }
 
-/** A name with the values of its indices. */
-interface TextbookIndices {
-  readonly letter: 'α' | 'β';
-  readonly i: number;
-  readonly j: number | undefined;
-}
-
 export function hasTextbookExecution(
-  { letter, i, j = 0 }: TextbookIndices,
+  { letter, i, j = 0 }: TextbookName<number>,
   { n, rounds }: NamedModel,
 ): boolean {
   const canMiss = j > 0 && j < n && i < n && rounds !== 0;
@@ -72,7 +65,7 @@ export function hasTextbookExecution(
 }
 
 export function textbookExecution(
-  { letter, i, j = 0 }: TextbookIndices,
+  { letter, i, j = 0 }: TextbookName<number>,
   { n, failures }: NamedModel,
 ): Execution {
   const inputs = new Array<number>(n).fill(0).fill(1, 0, i + Number(letter === 'β'));
