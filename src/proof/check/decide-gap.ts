@@ -1,4 +1,3 @@
-import type { DecidedGap } from '../../similarity/connect/fill-gaps.js';
 import { type ChainFault, isForbiddenGap, positionOf } from '../faults/faults.js';
 import { checkAgain } from './check-again.js';
 import type { RejectedChain, StatementsSummary } from './checked-chain.js';
@@ -6,8 +5,7 @@ import type { RejectedChain, StatementsSummary } from './checked-chain.js';
 /** What is known about a forbidden gap once its text has been checked as a sketch. */
 export interface GapDecision {
   readonly isTrue: boolean;
-  /** Why no chain is known to fill the gap. */
-  readonly noChain: DecidedGap['noChain'];
+
   /** The statements of the sketch. */
   readonly statements: StatementsSummary | undefined;
 }
@@ -27,7 +25,6 @@ export async function decideForbiddenGap(
   const instances = sketch.gaps.filter(
     (gap) => gap.at.line === at.line && gap.at.column === at.column,
   );
-  const noChain = instances.find((gap) => gap.noChain)?.noChain;
-  const isTrue = instances.length > 0 && noChain === undefined;
-  return { isTrue, noChain, statements: sketch.statements };
+  const isTrue = instances.length > 0 && !instances.some((gap) => gap.noChain);
+  return { isTrue, statements: sketch.statements };
 }

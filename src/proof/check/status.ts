@@ -96,10 +96,10 @@ async function sketchStatus(
   options: ChainCheckOptions,
 ): Promise<CheckedChain> {
   const { model } = kernelVerdict;
+  const undecided = { ...contents, status: 'undecided', model, kernelVerdict } as const;
   for (const { noChain, at } of contents.gaps) {
     if (noChain) {
-      const diagnostic = namingInstance({ ...noChain, at });
-      return { ...contents, status: 'undecided', model, kernelVerdict, diagnostic };
+      return { ...undecided, diagnostic: namingInstance({ ...noChain, at }) };
     }
   }
 
@@ -110,14 +110,7 @@ async function sketchStatus(
   if (options.gaps === 'check' || options.gaps === 'accept') {
     const tooLong = await run(options, 'checking gaps', checkFilled(sketch, options.share));
     if (tooLong) {
-      return {
-        ...contents,
-        status: 'undecided',
-        model,
-        kernelVerdict,
-        diagnostic: tooLong,
-        sketch,
-      };
+      return { ...undecided, diagnostic: tooLong, sketch };
     }
   }
   return { ...contents, status: 'sketch', model, kernelVerdict, sketch };

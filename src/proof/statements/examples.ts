@@ -18,8 +18,8 @@ import { StepBuilder } from '../read/step-builder.js';
 import { locateIn } from '../read/step-text.js';
 import { exampleAt, type FileInstances } from './file-instances.js';
 import { type InstanceList, type StatementInstance, stepsOf } from './instances.js';
-import { placeOf, type StatementText } from './read-statements.js';
-import type { ChainStatement } from './statement.js';
+import type { StatementText } from './read-statements.js';
+import { type ChainStatement, placeOf } from './statement.js';
 import { type StatementValues, valuesOf } from './values.js';
 
 /* Picks the instance by which a figure or a page shows a statement. */

@@ -17,9 +17,9 @@ import {
 } from './instances.js';
 import { instancesByLine, joined } from './line-groups.js';
 import { descendingList, processZero } from './no-instance.js';
-import { placeOf, type StatementText } from './read-statements.js';
+import type { StatementText } from './read-statements.js';
 import { settleEmptyLists } from './reversed-lists.js';
-import type { ChainStatement } from './statement.js';
+import { type ChainStatement, placeOf } from './statement.js';
 import { StatementTrials } from './trials.js';
 
 /** What a file's statements stand for. */

@@ -8,11 +8,11 @@ import { type EndNodes, endsToTry, milestone } from './chain-ends.js';
 import type { FileInstances } from './file-instances.js';
 import { executionAt } from './instances.js';
 import { pathSteps } from './path-steps.js';
-import { placeOf } from './read-statements.js';
 import type { StatedChain } from './stated-chain.js';
 import { addGaps, type DecidedStatedGaps, decideStatedGaps } from './stated-gaps.js';
 import type { EdgeKind, StatedEdge, StatedGraph, StatedPath } from './stated-graph.js';
 import type { StatedLinks } from './stated-links.js';
+import { placeOf } from './statement.js';
 
 export interface PathRequest {
   /** It has the model in which links are checked. */

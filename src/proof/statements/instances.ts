@@ -18,8 +18,8 @@ import { LimitReached, type Work } from '../../support/work.js';
 import type { ReadStep, Unreadable } from '../read/step.js';
 import type { StepBuilder } from '../read/step-builder.js';
 import { noInstance } from './no-instance.js';
-import { placeOf, tooManyAssignments } from './read-statements.js';
-import type { ChainStatement } from './statement.js';
+import { tooManyAssignments } from './read-statements.js';
+import { type ChainStatement, placeOf } from './statement.js';
 
 /** The maximum number of executions in all instances. They take about half a gigabyte. */
 export const MAX_EXECUTIONS = 1_000_000;

@@ -26,8 +26,8 @@ import type { FileInstances } from './file-instances.js';
 import type { InstanceList } from './instances.js';
 import { type IndexedName, missingStatement } from './missing-statement.js';
 import { NeighbourIndex } from './neighbours.js';
-import { placeOf } from './read-statements.js';
 import type { StatedGraph } from './stated-graph.js';
+import { placeOf } from './statement.js';
 import { skippedValueIn, whySkipped } from './values.js';
 
 /*

@@ -18,7 +18,7 @@ import {
 import { isSame } from '../../model/notation/same-execution.js';
 import { type Invalid, invalid, type Position } from '../../support/input/diagnostic.js';
 import type { Input } from '../../support/input/input.js';
-import { type TextLine, typedPosition } from '../../support/input/lines.js';
+import type { TextLine } from '../../support/input/lines.js';
 import { read } from '../../support/input/reader.js';
 import { TextReader } from '../../support/input/text-reader.js';
 import { grouped } from '../../support/text/count.js';
@@ -39,6 +39,7 @@ import {
   leadsStatement,
   merged,
   patternOf,
+  placeOf,
   separateStatements,
   statementOf,
   strayInHeading,
@@ -403,10 +404,6 @@ function definitionOf(
   const own = variablesOf(indicesOf(name));
   const applying = conditions.filter((it) => it.variables.every((letter) => own.includes(letter)));
   return { name, body, conditions: applying, line: placeOf(head).line };
-}
-
-export function placeOf({ line, textAt }: ParsedTerm): Position {
-  return typedPosition(line, textAt);
 }
 
 function error(term: ParsedTerm, message: string, hint: string): Invalid {

@@ -3,7 +3,7 @@ import type { Definition } from '../../model/notation/definitions.js';
 import { variablesOf } from '../../model/notation/index-expression.js';
 import { asPattern } from '../../model/notation/parse.js';
 import type { ExecutionPattern } from '../../model/notation/pattern.js';
-import { type Invalid, invalid } from '../../support/input/diagnostic.js';
+import { type Invalid, invalid, type Position } from '../../support/input/diagnostic.js';
 import { typedPosition, typedSpan } from '../../support/input/lines.js';
 import type { ReadingGuess } from '../../support/input/reading.js';
 import { titleOf } from '../read/markup/markup.js';
@@ -127,13 +127,12 @@ export function guessAbout(
   assumed: string,
   remedy: string,
 ): ReadingGuess {
-  const { line, textAt } = statement.terms[0]!;
-  return {
-    at: typedPosition(line, textAt),
-    assumed,
-    remedy,
-    touches: (it) => isOnLine(statement, it),
-  };
+  const at = placeOf(statement.terms[0]!);
+  return { at, assumed, remedy, touches: (it) => isOnLine(statement, it) };
+}
+
+export function placeOf({ line, textAt }: ParsedTerm): Position {
+  return typedPosition(line, textAt);
 }
 
 export function isOnLine(statement: ChainStatement, line: number): boolean {

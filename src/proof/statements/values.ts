@@ -4,8 +4,7 @@ import { causeOf, instantiate } from '../../model/notation/instantiate.js';
 import { formatPattern } from '../../model/notation/pattern.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { constraintsOf, type InstanceList } from './instances.js';
-import { placeOf } from './read-statements.js';
-import { type ChainStatement, firstLineOf } from './statement.js';
+import { type ChainStatement, firstLineOf, placeOf } from './statement.js';
 
 /** How a statement was read: the values of its variables, and why it has no others. */
 export interface StatementValues {

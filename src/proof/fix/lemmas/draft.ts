@@ -1,7 +1,7 @@
 import type { FixEdit } from '../../../support/input/diagnostic.js';
 import { textLine } from '../../../support/input/lines.js';
 import { normalizeLine } from '../../../support/text/lookalike.js';
-import { KEYWORDS, type Line, type Token, tokenize } from '../../lemmas/format/tokens.js';
+import { isName, type Line, type Token, tokenize } from '../../lemmas/format/tokens.js';
 
 /** The text of a proof with lemmas, which may have syntax errors, as the tokenizer sees it. */
 export class LemmaDraft {
@@ -70,10 +70,6 @@ function namesAfter(rows: readonly Line[], words: readonly string[]): readonly s
     tokens.filter((token, i) => isName(token) && words.includes(tokens[i - 1]?.text ?? '')),
   );
   return [...new Set(names.map(({ text }) => text))];
-}
-
-export function isName({ kind, text }: Token): boolean {
-  return kind === 'word' && !KEYWORDS.has(text);
 }
 
 export const RELATIONS: readonly string[] = ['≤', '<', '=', '>', '≥', '≠'];

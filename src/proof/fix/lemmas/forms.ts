@@ -1,9 +1,9 @@
 import { editedLines } from '../../../support/input/fix.js';
 import { closest } from '../../../support/text/closest.js';
 import { errorInLine } from '../../lemmas/format/parse.js';
-import { KEYWORDS, type Line } from '../../lemmas/format/tokens.js';
+import { isName, KEYWORDS, type Line } from '../../lemmas/format/tokens.js';
 import type { FixCandidate } from '../draft.js';
-import { isName, LemmaDraft, RELATIONS, replacingRow } from './draft.js';
+import { LemmaDraft, RELATIONS, replacingRow } from './draft.js';
 
 /** One form that a line of a proof with lemmas can have. */
 interface StatementForm {

@@ -92,6 +92,10 @@ export const KEYWORDS = new Set(
   ).split(' '),
 );
 
+export function isName({ kind, text }: Token): boolean {
+  return kind === 'word' && !KEYWORDS.has(text);
+}
+
 /** Maximum number of digits in a number. */
 const MAX_DIGITS = 9;
 
@@ -139,11 +143,8 @@ export class Cursor {
 
   /** Whether a sum may begin here. */
   get isSum(): boolean {
-    return (
-      this.#token?.kind === 'number' ||
-      this.is('-') ||
-      (this.#token?.kind === 'word' && !KEYWORDS.has(this.#token.text))
-    );
+    const token = this.#token;
+    return token !== undefined && (token.kind === 'number' || token.text === '-' || isName(token));
   }
 
   skip(text: string): boolean {

@@ -123,8 +123,6 @@ export function versionOf(model: Model): number {
   return isBinaryCrashModel(model) ? 1 : 2;
 }
 
-const versions = { enum: [1, 2, 3] } as const;
-
 export const executionSchema = { $schema: DIALECT, ...execution } as const;
 
 /** The header of a stream, which is also a document without its executions. */
@@ -133,7 +131,7 @@ export const headerSchema = {
   type: 'object',
   properties: {
     ...formatProperties('chain'),
-    version: versions,
+    version: { enum: [1, 2, 3] },
     model: modelV3,
     executions: { type: 'array', maxItems: 0 },
   },
@@ -156,9 +154,7 @@ export const chainSchema = {
     'in its model, and only version 3 has a problem.',
   type: 'object',
   properties: {
-    ...formatProperties('chain'),
-    version: versions,
-    model: modelV3,
+    ...headerSchema.properties,
     executions: { type: 'array', items: { $ref: '#/$defs/execution' } },
   },
   required: ['format', 'version', 'model'],
