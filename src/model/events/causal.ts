@@ -4,16 +4,12 @@ import type { Event, EventPosition, Run } from './run.js';
 export type Prefix = readonly number[];
 
 /**
- * The causal past of the first `count` events of `process` (default: all of them): these events and
- * every event that happened before one of them. An event happened before another if the same
- * process did it earlier, if it sent the message that the other received, or through a third event
- * (Lamport).
+ * The causal past of a process: its events, and every event that happened before one of them. An
+ * event happened before another if the same process did it earlier, if it sent the message that the
+ * other received, or through a third event (Lamport).
  */
-export function causalPast(
-  run: Run,
-  process: number,
-  count = run.events[process]?.length ?? 0,
-): Prefix {
+export function causalPast(run: Run, process: number): Prefix {
+  const count = run.events[process]?.length ?? 0;
   const sends = sendPositions(run);
   const past: number[] = run.events.map(() => 0);
   const todo: EventPosition[] = [{ process, index: count - 1 }];

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { causalPast, columns, linearExtension } from '../../../src/model/events/causal.js';
+import {
+  causalPast,
+  columns,
+  linearExtension,
+  type Prefix,
+} from '../../../src/model/events/causal.js';
+import type { Run } from '../../../src/model/events/run.js';
 import { unfold } from '../../../src/model/events/unfold.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
@@ -13,7 +19,7 @@ test('the causal past of a receive includes the sender’s events up to the send
 });
 
 test('the past of a process that has received nothing contains only its own events', () => {
-  expect(causalPast(unfold(x('000 p0@1'), 1), 0, 1)).toEqual([1, 0, 0]);
+  expect(pastOfPrefix(unfold(x('000 p0@1'), 1), 0, 1)).toEqual([1, 0, 0]);
 });
 
 law([anyRun])(
@@ -40,7 +46,7 @@ law([anyRun])(
     const position = new Map(order.map(({ process, index }, i) => [`${process} ${index}`, i]));
     expect(position.size).toBe(run.events.flat().length);
     for (const { process, index } of order) {
-      const past = causalPast(run, process, index + 1);
+      const past = pastOfPrefix(run, process, index + 1);
       for (const [q, count] of past.entries())
         for (let i = 0; i < count; i++)
           expect(position.get(`${q} ${i}`)).toBeLessThanOrEqual(
@@ -69,3 +75,9 @@ test('linearExtension throws if a message is received before it is sent', async 
   const events = run.events.map((log) => log.toReversed());
   expect(() => linearExtension({ ...run, events })).toThrow('received before it is sent');
 });
+
+/** The causal past of a process's first `count` events. */
+function pastOfPrefix(run: Run, process: number, count: number): Prefix {
+  const events = run.events.with(process, run.events[process]!.slice(0, count));
+  return causalPast({ ...run, events }, process);
+}
