@@ -146,7 +146,9 @@ export function explainExecutionFault(
     }
     case 'execution.omission-kind':
       return {
-        message: `${omissionText(fault.kind, name(fault.process))}, but ${allowedFailures(first, model)}`,
+        message:
+          `${omissionText(fault.kind, name(fault.process))}, ` +
+          `but ${allowedFailures(first, model)}`,
         hint: `set failures to ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':

@@ -35,7 +35,7 @@ export function leftoverCrashCause(draft: FaultyDraft): FaultCause | undefined {
 
   const copies: WrittenCrash[] = [];
   for (const crashes of crashesByTerm.slice(failing)) {
-    const copy = sameCrashIn(crashes, leftover);
+    const copy = crashes.find(({ span }) => span.typed === leftover.span.typed);
     if (copy === undefined) break;
     copies.push(copy);
   }
@@ -59,11 +59,4 @@ export function leftoverCrashCause(draft: FaultyDraft): FaultCause | undefined {
 function addedCrashes(before: Execution, { crashes }: Execution): readonly number[] {
   const faulty = faultyIn(before);
   return crashes.map(({ process }) => process).filter((process) => !faulty.has(process));
-}
-
-function sameCrashIn(
-  crashes: readonly WrittenCrash[],
-  { span }: WrittenCrash,
-): WrittenCrash | undefined {
-  return crashes.find((crash) => crash.span.typed === span.typed);
 }

@@ -20,7 +20,8 @@ export function describeNextStep(next: NextStep): readonly string[] {
   const tree = shown.map((goal, depth) => {
     const branch = depth === 0 ? '' : '└ ';
     const label = depth === shown.length - 1 ? 'next: ' : '';
-    return `${'  '.repeat(Math.max(1, depth))}${branch}${label}${describeGoal(goal, names)}`;
+    const instruction = describeAction(goal, names) + reasonOf(goal, names);
+    return `${'  '.repeat(Math.max(1, depth))}${branch}${label}${instruction}`;
   });
 
   const name = written === undefined ? truncatedNotation(execution, names) : visible(written);
@@ -38,11 +39,6 @@ function describeInputs({ inputsLeft: processes, hasOwnEnd }: NextStep, names: N
   const rest = processes.length - listed.length;
   const list = listed.join(', ') + (rest > 0 ? ` and ${rest} more` : '');
   return `Still to change: the ${plural(processes.length, 'input')} of ${list}.`;
-}
-
-/** Words a goal as an instruction with its reason. */
-function describeGoal(goal: ProofGoal, names: Names): string {
-  return describeAction(goal, names) + reasonOf(goal, names);
 }
 
 /** Words a goal as an instruction, such as "silence p3 from round 2 on". */

@@ -234,13 +234,10 @@ class HeldLine {
       comment: this.#comment,
       wraps: this.#last.number - this.#number,
       typedAt: (offset) => {
-        const { line, shift } = parts[partIndexAt(parts, offset)]!;
+        const nextPart = bisect(1, parts.length, (i) => parts[i]!.start > offset);
+        const { line, shift } = parts[nextPart - 1]!;
         return typedSpan(line, offset - shift);
       },
     };
   }
-}
-
-function partIndexAt(parts: readonly Part[], offset: number): number {
-  return bisect(1, parts.length, (i) => parts[i]!.start > offset) - 1;
 }
