@@ -29,7 +29,33 @@ export function causalPast(run: Run, process: number): Prefix {
  * @throws Error if the events do not form a run, because a message is received before it is sent
  */
 export function linearExtension(run: Run): readonly EventPosition[] {
-  const { order } = new LinearExtension(run);
+  const sends = sendPositions(run);
+  const order: EventPosition[] = [];
+  /** The number of events taken from each process so far. */
+  const taken = run.events.map(() => 0);
+  const nextOf = (process: number): Event | undefined => run.events[process]![taken[process]!];
+
+  const take = (process: number): void => {
+    const event = nextOf(process);
+    const send = event && sendOf(event, sends);
+    const isWaiting = send !== undefined && send.index >= taken[send.process]!;
+    if (event === undefined || isWaiting) return;
+    order.push({ process, index: taken[process]!++ });
+    if (event.kind !== 'send') return;
+
+    // A receiver that is waiting for this message proceeds at once.
+    const { to } = run.messages[event.message]!;
+    const next = nextOf(to);
+    if (next?.kind === 'receive' && next.message === event.message) take(to);
+  };
+
+  // Take an event from each process in turn, until no process can proceed.
+  let before: number;
+  do {
+    before = order.length;
+    for (const process of run.events.keys()) take(process);
+  } while (order.length > before);
+
   if (order.length < run.events.reduce((sum, log) => sum + log.length, 0))
     throw new Error('not a run: a message is received before it is sent');
   return order;
@@ -52,47 +78,6 @@ export function columns(run: Run): readonly (readonly number[])[] {
     table[process]!.push(event.kind === 'init' ? -1 : before + 1);
   }
   return table;
-}
-
-/** Takes events from each process in turn, until no process can proceed. */
-class LinearExtension {
-  readonly order: EventPosition[] = [];
-  /** The number of events taken from each process so far. */
-  readonly #taken: number[];
-  readonly #sends: ReadonlyMap<number, EventPosition>;
-
-  constructor(readonly run: Run) {
-    this.#taken = run.events.map(() => 0);
-    this.#sends = sendPositions(run);
-    let before: number;
-    do {
-      before = this.order.length;
-      for (const process of run.events.keys()) this.#take(process);
-    } while (this.order.length > before);
-  }
-
-  #take(process: number): void {
-    const event = this.#next(process);
-    if (event === undefined || !this.#isPossible(event)) return;
-    this.order.push({ process, index: this.#taken[process]!++ });
-    if (event.kind === 'send') this.#deliver(event.message);
-  }
-
-  #next(process: number): Event | undefined {
-    return this.run.events[process]![this.#taken[process]!];
-  }
-
-  #isPossible(event: Event): boolean {
-    const send = sendOf(event, this.#sends);
-    return send === undefined || send.index < this.#taken[send.process]!;
-  }
-
-  /** Lets the receiver of a message proceed if it is waiting for that message. */
-  #deliver(message: number): void {
-    const { to } = this.run.messages[message]!;
-    const next = this.#next(to);
-    if (next?.kind === 'receive' && next.message === message) this.#take(to);
-  }
 }
 
 /** For a receive event, the position of the matching send; undefined for other events. */
