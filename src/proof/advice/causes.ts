@@ -143,6 +143,8 @@ async function causeInLink(
   return { hint, reason, hasNextLine };
 }
 
+type FailedLink = LinkWithoutWitness & { readonly model: Model; readonly first: number };
+
 async function linkCause(
   fault: ChainFault,
   checked: RejectedChain,
@@ -153,14 +155,16 @@ async function linkCause(
   if (isOnlyFaulty(rejected)) return undefined;
   const source = fault.isStatement ? undefined : draft?.source;
   const link = linkWithoutWitness(fault);
-  if (link)
+  if (link) {
+    const failed = { ...link, model: checked.model!, first: checked.first };
     return (
       (await unrestoredCause(rejected, checked, source)) ??
-      newInputCause(link, checked) ??
-      earlyCrashCause(link, checked) ??
-      informerCause(link, checked) ??
-      inputAndCrashCause(link, checked)
+      newInputCause(failed) ??
+      earlyCrashCause(failed) ??
+      informerCause(failed) ??
+      inputAndCrashCause(failed)
     );
+  }
   if (!('standings' in rejected.fault)) return unrestoredCause(rejected, checked, source);
 
   if (at.variables === undefined) return undefined;
@@ -189,32 +193,26 @@ function stillCrashedHint(
 }
 
 /** An input changes while others still hear its process. */
-function newInputCause(
-  { standings }: LinkWithoutWitness,
-  { model, first }: RejectedChain,
-): FaultCause | undefined {
+function newInputCause({ standings, model, first }: FailedLink): FaultCause | undefined {
   const [changed, other] = standings.filter((it) => it.difference?.cause.kind === 'input');
   const isHeard = standings.some((it) => it.difference?.cause.kind === 'told');
-  if (!changed || other || !isHeard || model!.f === 0) return undefined;
+  if (!changed || other || !isHeard || model.f === 0) return undefined;
   const name = `p${changed.process + first}`;
   const faulty = standings.filter((it) => it.faulty === 'both');
-  if (!changed.faulty && faulty.length >= model!.f)
+  if (!changed.faulty && faulty.length >= model.f)
     return causeWith(
       `the input of ${name} changes, but it is p${faulty[0]!.process + first} that fails`,
       'an input can change only if the witness does not hear of it',
     );
-  if (failuresName(model!) === 'message-loss') return undefined;
+  if (failuresName(model) === 'message-loss') return undefined;
   const reason = `the others hear ${name}'s new input`;
   return { hint: `${reason}, so silence ${name} first, one message at a time`, reason };
 }
 
 /** One process notices a lost message, and tells the others in the next round. */
-function informerCause(
-  { standings }: LinkWithoutWitness,
-  { model, first }: RejectedChain,
-): FaultCause | undefined {
+function informerCause({ standings, model, first }: FailedLink): FaultCause | undefined {
   // With a deadline or uniform agreement, a witness may decide before it is told.
-  if (!model || hasMoreWitnesses(model)) return undefined;
+  if (hasMoreWitnesses(model)) return undefined;
   const hint = silenceHint(standings, model, first);
   const informer = standings.find((it) => it.difference?.cause.kind === 'only');
   if (!hint || !informer) return undefined;
@@ -222,10 +220,7 @@ function informerCause(
 }
 
 /** One link changes a process's input, and also whether that process crashes. */
-function inputAndCrashCause(
-  { before, after }: LinkWithoutWitness,
-  { first }: RejectedChain,
-): FaultCause | undefined {
+function inputAndCrashCause({ before, after, first }: FailedLink): FaultCause | undefined {
   const [changed, other] = [...before.inputs.keys()].filter(
     (process) => before.inputs[process] !== after.inputs[process],
   );
@@ -244,11 +239,8 @@ function inputAndCrashCause(
 }
 
 /** A crash before the last round loses the messages of several rounds at once. */
-function earlyCrashCause(
-  { before, after }: LinkWithoutWitness,
-  { model, first }: RejectedChain,
-): FaultCause | undefined {
-  const { rounds } = model!;
+function earlyCrashCause({ before, after, model, first }: FailedLink): FaultCause | undefined {
+  const { rounds } = model;
   const crash = after.crashes.find((it) => it.round < rounds && !faultyIn(before).has(it.process));
   return (
     crash &&

@@ -34,18 +34,14 @@ export function deadEndHint(
     return noProof;
   const link = linkWithoutWitness(fault);
   if (!link || isOnlyFaulty(fault.rejected)) return undefined;
-  return boundHint(model, link, why()) ?? linkHint(model, link, noProof, first);
-}
 
-/** A chain between executions that validity forces apart would be a proof. */
-function boundHint(
-  model: Model,
-  { before, after }: LinkWithoutWitness,
-  noProof: string | undefined,
-): string | undefined {
-  const wouldProveBound =
-    areForcedApart(model, before, after) || areForcedApart(model, after, before);
-  return wouldProveBound && noProof ? `${NO_CHAIN}. ${capitalize(noProof)}` : undefined;
+  // A chain between executions that validity forces apart would be a proof.
+  const { before, after } = link;
+  const isProof = areForcedApart(model, before, after) || areForcedApart(model, after, before);
+  const whyNoChain = isProof && why();
+  return whyNoChain
+    ? `${NO_CHAIN}. ${capitalize(whyNoChain)}`
+    : linkHint(model, link, noProof, first);
 }
 
 /** For a link without a witness: whether more links can replace it, and why they cannot help. */
