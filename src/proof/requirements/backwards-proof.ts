@@ -32,7 +32,7 @@ export function areOppositeEnds(model: Model, start: Execution, end: Execution):
   return areForcedApart({ ...model, problem }, start, end);
 }
 
-interface CheckedEnds {
+export interface CheckedEnds {
   readonly model: Model;
   readonly start: Execution;
   readonly end: Execution;
