@@ -177,8 +177,6 @@ function wordsOf({ text }: TextLine): readonly string[] {
 }
 
 function positionOf({ text, number }: TextLine, word = 0): Position {
-  let before = word;
-  for (const { index } of text.matchAll(WORDS))
-    if (before-- === 0) return { line: number, column: index + 1 };
-  return { line: number, column: 1 };
+  const index = [...text.matchAll(WORDS)][word]?.index ?? 0;
+  return { line: number, column: index + 1 };
 }

@@ -1,6 +1,6 @@
 import { mayLackLink } from '../check/checked-chain.js';
 import { codeOf } from '../faults/faults.js';
-import { type ChainStatement, isOnLine } from '../statements/statement.js';
+import { type ChainStatement, isOnLine, namesIn } from '../statements/statement.js';
 import type { FaultyDraft } from './draft.js';
 import type { DraftTerm } from './draft-terms.js';
 import { isTrivial } from './scored-draft.js';
@@ -64,14 +64,12 @@ function definitionsFor(
   users: readonly ChainStatement[],
   all: readonly ChainStatement[],
 ): readonly ChainStatement[] {
-  const lettersIn = ({ patterns }: ChainStatement): readonly string[] =>
-    patterns.flatMap((it) => (it?.start.kind === 'name' ? it.start.letter : []));
-  const used = new Set(users.flatMap(lettersIn));
+  const used = new Set(users.flatMap(namesIn).map(({ letter }) => letter));
   const found: ChainStatement[] = [];
   for (const statement of all.toReversed()) {
     if (!statement.definition || !used.has(statement.definition.name.letter)) continue;
     found.push(statement);
-    for (const letter of lettersIn(statement)) used.add(letter);
+    for (const { letter } of namesIn(statement)) used.add(letter);
   }
   return found;
 }

@@ -42,11 +42,9 @@ export function* coarsenChain(chain: Chain, maxUnfit: number): Work<CoarseChain>
 
 /** The processes that cannot witness that two executions are similar. */
 function nonWitnesses(model: Model): (one: Execution, other: Execution) => number {
-  const [a, b, difference] = [
-    new PackedExecution(model),
-    new PackedExecution(model),
-    new Difference(model),
-  ];
+  const a = new PackedExecution(model);
+  const b = new PackedExecution(model);
+  const difference = new Difference(model);
   return (one, other) => {
     if (a.load(one) ?? b.load(other)) throw new Error('a chain has executions of its model');
     difference.propagate(a, b);

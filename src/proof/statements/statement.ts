@@ -2,7 +2,7 @@ import type { ClauseCondition } from '../../model/notation/clause.js';
 import type { Definition } from '../../model/notation/definitions.js';
 import { variablesOf } from '../../model/notation/index-expression.js';
 import { asPattern } from '../../model/notation/parse.js';
-import type { ExecutionPattern } from '../../model/notation/pattern.js';
+import type { ExecutionPattern, NamePattern } from '../../model/notation/pattern.js';
 import { type Invalid, invalid, type Position } from '../../support/input/diagnostic.js';
 import { typedPosition, typedSpan } from '../../support/input/lines.js';
 import type { ReadingGuess } from '../../support/input/reading.js';
@@ -133,6 +133,10 @@ export function guessAbout(
 
 export function placeOf({ line, textAt }: ParsedTerm): Position {
   return typedPosition(line, textAt);
+}
+
+export function namesIn({ patterns }: ChainStatement): readonly NamePattern[] {
+  return patterns.flatMap((it) => (it?.start.kind === 'name' ? it.start : []));
 }
 
 export function isOnLine(statement: ChainStatement, line: number): boolean {

@@ -185,6 +185,8 @@ function finalVerdict(
   sorted: readonly FiledShard[],
   claim: Claim | undefined,
 ): MergeResult {
+  const first = sorted[0]!;
+  const last = sorted.at(-1)!;
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];
   const mayBeBackwards = mayProveBackwards(model, start, { claim });
@@ -193,19 +195,14 @@ function finalVerdict(
   if (claim === 'bound' && proven !== 'bound' && mayBeBackwards) {
     const wanted = briefExecution(allPropose(model.n, 0));
     const message = `the chain ends at ${briefExecution(end)}, not at ${wanted}`;
-    return rejectedAt(sorted.at(-1)!, 'end', 'claim.end', { message });
+    return rejectedAt(last, 'end', 'claim.end', { message });
   }
   if (claim === 'bound' && proven !== 'bound')
     return isUnanimous(start, 0)
-      ? rejectedAt(sorted.at(-1)!, 'end', 'claim.end', explainClaimFault('claim.end', end, model))
-      : rejectedAt(
-          sorted[0]!,
-          'start',
-          'claim.start',
-          explainClaimFault('claim.start', start, model),
-        );
+      ? rejectedAt(last, 'end', 'claim.end', explainClaimFault('claim.end', end, model))
+      : rejectedAt(first, 'start', 'claim.start', explainClaimFault('claim.start', start, model));
   const impossible = proven === 'bound' ? notProvable(model) : undefined;
-  if (impossible) return impossibleResult(impossible, sorted.at(-1)!);
+  if (impossible) return impossibleResult(impossible, last);
   const links = outcomes.reduce((sum, outcome) => sum + outcome.links, 0n);
   const results = sorted.length;
   return { kind: 'accepted', claim: claim ?? proven, model, links, start, end, results };

@@ -418,25 +418,17 @@ function corrected(line: string, mayBeLink: boolean): CorrectedLine | undefined 
   const slips = plain === line ? [] : ['look-alike'];
   let text = plain.replace('≈', '~').trim();
   for (let pass = 0; pass < MAX_PASSES; pass++) {
-    const rewrite = rewritten(text);
-    text = rewrite.text;
-    slips.push(...rewrite.slips);
+    for (const { pattern, write } of MISTAKES) {
+      // The overloads of replaceAll accept a string or a function, but not their union.
+      const written = write === undefined ? text : text.replaceAll(pattern, write as string);
+      if (written !== text) slips.push(pattern.source);
+      text = written;
+    }
+    text = text.replace(/#.*/, '').trim();
   }
 
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseTyped(execution).kind !== 'parsed') return undefined;
   const sign = line.includes('≈') ? link.replace('~', '≈') : link;
   return { text: `${mayBeLink ? sign : ''}${execution}`.replace(/\s+/g, ' '), slips };
-}
-
-function rewritten(line: string): CorrectedLine {
-  let text = line;
-  const slips: string[] = [];
-  for (const { pattern, write } of MISTAKES) {
-    // The overloads of replaceAll accept a string or a function, but not their union.
-    const written = write === undefined ? text : text.replaceAll(pattern, write as string);
-    if (written !== text) slips.push(pattern.source);
-    text = written;
-  }
-  return { text: text.replace(/#.*/, '').trim(), slips };
 }

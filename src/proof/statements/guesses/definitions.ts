@@ -10,7 +10,7 @@ import type { ReadingGuess } from '../../../support/input/reading.js';
 import type { Work } from '../../../support/work.js';
 import { narrows, OWN_LINE, withOwnClauses } from '../clause-scope.js';
 import type { StatementText } from '../read-statements.js';
-import { type ChainStatement, firstLineOf, guessAbout } from '../statement.js';
+import { type ChainStatement, firstLineOf, guessAbout, namesIn } from '../statement.js';
 import { forValues, type StatementTrials } from '../trials.js';
 import { withoutSharedBound } from './clauses.js';
 import { touchingUsers } from './dependents.js';
@@ -217,10 +217,6 @@ export class DefinitionGuesses {
       remedy: 'define each member once with :=, or narrow the claim with a clause',
     };
   }
-}
-
-function namesIn({ patterns }: ChainStatement): readonly NamePattern[] {
-  return patterns.flatMap((it) => (it?.start.kind === 'name' ? it.start : []));
 }
 
 /** The number of each definition, and the first earlier one whose name covers its own. */
