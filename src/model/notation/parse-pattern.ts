@@ -85,7 +85,7 @@ const TO = sticky(String.raw` *(?:, *${ELLIPSIS} *,?|${ELLIPSIS}|\.\.) *`);
 
 const AN_INDEX = 'a number, a variable, or a sum in braces';
 
-/** Parses one pattern, with a single call to `parse`. Its private methods throw a `PatternFault`. */
+/** Parses one pattern, with a single call to `parse`. Its private methods throw their faults. */
 class PatternParser {
   /** Whether the text has anything that plain notation lacks. */
   isGeneral = false;
