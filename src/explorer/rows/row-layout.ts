@@ -1,12 +1,13 @@
 import { space, stack, textBlock } from '../../draw/layout/arrange.js';
 import { Geometry } from '../../draw/layout/diagram/geometry.js';
-import type { Metrics, Size } from '../../draw/layout/diagram/metrics.js';
+import type { Metrics } from '../../draw/layout/diagram/metrics.js';
 import { layOutDiagram } from '../../draw/layout/diagram/standalone-diagram.js';
 import type { Block, Item, Point, TextItem, TextRole } from '../../draw/layout/figure.js';
 import { box, group, text } from '../../draw/layout/items.js';
 import { decisionBlock, relationBlock, slotWidth } from '../../draw/layout/picture-rows.js';
 import { lines, measure, packed } from '../../draw/model/label.js';
 import { splitLabel } from '../../draw/model/label-parts.js';
+import type { DrawnRelation } from '../../draw/model/picture.js';
 import { withoutChanges } from '../../draw/model/without-changes.js';
 import type { LevelCell } from './row-cells.js';
 
@@ -15,12 +16,8 @@ import type { LevelCell } from './row-cells.js';
 /** The sizes of a level. No text is smaller than `metrics.labelFont`. */
 export interface LevelStyle {
   readonly metrics: Metrics;
-  /** The size of the relation symbols. */
-  readonly signs: Size;
-  /** The minimum and maximum width of a round. */
-  readonly round: readonly [number, number];
-  /** The space between a diagram and the signs and labels around it. */
-  readonly air: number;
+  /** The width of a round. */
+  readonly round: number;
   /** If set, each sign and its description are left out, and a web page puts a button this wide. */
   readonly button?: number;
 }
@@ -33,13 +30,11 @@ export interface Executions extends Block {
 
 const LEADING = 1.2;
 
-/** The height of the frame around a link's symbol. */
-const LINK_HEIGHT: Readonly<Record<Size, number>> = { compact: 22, full: 32 };
+/** The space between a diagram and the signs and labels around it. */
+const AIR = 3.5;
 
-/** The width that the cells need with the narrowest rounds. */
-export function minWidth(cells: readonly LevelCell[], style: LevelStyle): number {
-  return executions(cells, style, style.round[0]).width;
-}
+/** The height of the frame around a link's symbol. */
+const LINK_HEIGHT = 32;
 
 /** Splits a row evenly into parts that fit. Each starts with the last cell of the one before. */
 export function partsWithin(
@@ -48,38 +43,27 @@ export function partsWithin(
   width: number,
 ): readonly (readonly LevelCell[])[] {
   const steps = cells.length - 1;
-  for (let count = Math.max(1, Math.floor(minWidth(cells, style) / width)); ; count++) {
+  const widthOf = (part: readonly LevelCell[]): number => layOutRow(part, style).width;
+  for (let count = Math.max(1, Math.floor(widthOf(cells) / width)); ; count++) {
     const length = Math.max(1, Math.min(count, steps));
     const cut = (i: number): number => Math.ceil((i * steps) / length);
     const parts = Array.from({ length }, (_, i) => {
       const [first, ...others] = cells.slice(cut(i), cut(i + 1) + 1);
       return [{ ...first!, diagram: withoutChanges(first!.diagram) }, ...others];
     });
-    if (count >= steps || parts.every((it) => minWidth(it, style) <= width)) return parts;
+    if (count >= steps || parts.every((it) => widthOf(it) <= width)) return parts;
   }
-}
-
-/** Widens the rounds until the cells fill the width. */
-export function executionsWithin(
-  cells: readonly LevelCell[],
-  style: LevelStyle,
-  width: number,
-): Executions {
-  const [min, max] = style.round;
-  const rounds = cells.length * Math.max(1, cells[0]!.diagram.columns.length);
-  const spare = Math.max(0, width - minWidth(cells, style)) / rounds;
-  return executions(cells, style, Math.min(max, min + spare));
 }
 
 /**
  * Each name is above its diagram, each step is described below its relation symbol, and the
  * decisions come last. The first cell's step is not drawn.
  */
-function executions(cells: readonly LevelCell[], style: LevelStyle, round: number): Executions {
-  const { signs, air, button } = style;
+export function layOutRow(cells: readonly LevelCell[], style: LevelStyle): Executions {
+  const { round, button } = style;
   const metrics = { ...style.metrics, roundMin: round, roundMax: round };
   const slots = cells.map((cell, i) =>
-    i === 0 ? 0 : (button ?? slotWidth([cell], signs)) + 2.5 * air,
+    i === 0 ? 0 : (button ?? slotWidth([cell], 'full')) + 2.5 * AIR,
   );
   // A button may be taller than the diagrams, so it leaves no room below it.
   const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, button ? 0 : slots[i]!));
@@ -92,7 +76,7 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
       metrics.labelFont,
     ),
   );
-  const stepsTop = bottom + air - 3;
+  const stepsTop = bottom + AIR - 3;
   const stepsBottom = stepsTop + Math.max(...steps.map((it) => it.height));
   const items: Item[] = [];
   const centres: Point[] = [];
@@ -101,7 +85,7 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
     const { body, foot, linesHeight } = columns[i]!;
     const slot = slots[i]!;
     if (relation && i > 0) {
-      const sign = button ? [] : signItems(cells[i]!, style, slot, linesHeight);
+      const sign = button ? [] : signItems(relation, slot, linesHeight);
       centres.push({ x: x + slot / 2, y: bottom - linesHeight / 2 });
       items.push(
         group(sign, { x, y: bottom - linesHeight }),
@@ -121,16 +105,11 @@ function executions(cells: readonly LevelCell[], style: LevelStyle, round: numbe
 }
 
 /** A frame keeps a witness from passing for the name of a line. */
-function signItems(
-  { relation }: LevelCell,
-  { signs, air }: LevelStyle,
-  width: number,
-  height: number,
-): readonly Item[] {
+function signItems(relation: DrawnRelation, width: number, height: number): readonly Item[] {
   const middle = { x: width / 2 - 1, y: height / 2 };
-  const frame = box(middle, width - 2 * air, LINK_HEIGHT[signs], 5, 'link');
-  const { items } = relationBlock(relation!, signs, width, height);
-  return relation!.kind === 'similar' ? [frame, ...items] : items;
+  const frame = box(middle, width - 2 * AIR, LINK_HEIGHT, 5, 'link');
+  const { items } = relationBlock(relation, 'full', width, height);
+  return relation.kind === 'similar' ? [frame, ...items] : items;
 }
 
 /** Wraps a step's description, but not within `in round 2` or `from round 2`. */
