@@ -1,6 +1,6 @@
 import type { Handle } from '../../draw/board/board.js';
 import { Game } from './game.js';
-import type { Puzzle, PuzzleState, Scene, Solutions } from './scene.js';
+import type { Puzzle, Scene, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
 /** What the reader has done in a scene. */
@@ -55,11 +55,6 @@ export class LessonProgress {
   /** The game of the current attempt. */
   game(puzzle: Puzzle): Game {
     return gameOf(puzzle, this.#attemptAt(puzzle, puzzle.name));
-  }
-
-  /** The state of the current attempt. */
-  play(puzzle: Puzzle): PuzzleState {
-    return this.game(puzzle).replay(this.actions(puzzle));
   }
 
   /** The reader's latest solution to a puzzle, or else the textbook's, or else the hints'. */

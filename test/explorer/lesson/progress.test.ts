@@ -9,10 +9,11 @@ import {
 } from '../../../src/explorer/lesson/scenes/one-crash.js';
 import { draws, law } from '../../law.js';
 import { reachable } from './reachable.js';
+import { stateOf } from './state-of.js';
 
 function solveByHints(progress: LessonProgress, puzzle: Puzzle): void {
-  while (!progress.play(puzzle).isDone) {
-    const hint = progress.game(puzzle).hint(progress.play(puzzle));
+  while (!stateOf(progress, puzzle).isDone) {
+    const hint = progress.game(puzzle).hint(stateOf(progress, puzzle));
     progress.keep(puzzle, [...progress.actions(puzzle), hint]);
   }
 }
@@ -32,8 +33,8 @@ law([anyAttempt, fc.array(anyAttempt, { maxLength: 4 })], { numRuns: draws(800) 
       const wasDone = progress.isDone(witness);
       progress.keep(witness, actions);
       progress = new LessonProgress(String(progress));
-      expect(progress.isDone(witness)).toBe(wasDone || progress.play(witness).isDone);
-      expect(progress.play(firstValue)).toMatchObject({ isDone: true, moves: solution });
+      expect(progress.isDone(witness)).toBe(wasDone || stateOf(progress, witness).isDone);
+      expect(stateOf(progress, firstValue)).toMatchObject({ isDone: true, moves: solution });
     }
   },
 );

@@ -14,7 +14,7 @@ export class ObservedFiles extends MemoryFiles {
     directory: string,
     readonly onRead: (name: string) => void,
   ) {
-    super(files, directory, true);
+    super(files, directory);
     this.#unread = new Map(this.contents);
   }
 

@@ -12,11 +12,9 @@ export class MemoryFiles implements Files {
   readonly written = new Map<string, Uint8Array>();
   readonly #folders = new Map<string, Map<string, FolderEntry['kind']>>();
 
-  /** @param hasLoader whether modules can be imported from these files */
   constructor(
     files: Iterable<readonly [string, string | Uint8Array]>,
     readonly directory = '/files',
-    readonly hasLoader = false,
   ) {
     this.#folder(this.#absolute('.'));
     for (const [path, it] of files) this.#put(path, typeof it === 'string' ? bytesOf(it) : it);
@@ -63,7 +61,6 @@ export class MemoryFiles implements Files {
   }
 
   async assertRunnable(reference: string): Promise<void> {
-    if (this.hasLoader) return;
     throw usageError(
       `cannot run ${reference}: in-memory files support only bundled algorithms`,
       'omit "files" and put the algorithm on disk',

@@ -85,10 +85,6 @@ export class ChainBuilder {
     );
   }
 
-  get canTap(): boolean {
-    return !this.element.hidden && this.#tap !== undefined;
-  }
-
   /** A string is the reason why the text cannot be tapped. Undefined means that it is no chain. */
   show(options: ChainOptions | string | undefined): void {
     set(this.element, 'hidden', options === undefined);
