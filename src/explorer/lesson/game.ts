@@ -3,7 +3,7 @@ import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { compare } from '../../similarity/link/comparison.js';
 import { applyMove } from './move.js';
-import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
+import { type BoardPair, chainBoard, endsPair, pairOf, withContradiction } from './pair.js';
 import type { Puzzle, PuzzleState, SceneReply } from './scene.js';
 
 /**
@@ -93,7 +93,7 @@ export class Game {
   pair(play: PuzzleState): BoardPair {
     const { model, start, draw, isWholeChain, alone } = this.puzzle;
     const { run, comparison, isDone, moves } = play;
-    if (isDone && isWholeChain) return contradictionPair(model, start, run, moves.length);
+    if (isDone && isWholeChain) return withContradiction(endsPair(model, start, run, moves.length));
     const previous = comparison.first.execution;
     const after = this.board(play);
     const before = { ...chainBoard(model, previous, run), marks: after.marks };

@@ -56,19 +56,14 @@ export function endsPair(
   };
 }
 
-/** The two ends of a chain, where the decision 0 meets the inputs 1. */
-export function contradictionPair(
-  model: Model,
-  first: Execution,
-  last: Execution,
-  links: number,
-): BoardPair {
-  const wrong = { processes: [...last.inputs.keys()], demanded: '1' };
-  const ends = endsPair(model, first, last, links);
+/** The same two ends once the decision 0 has been carried to the inputs 1. */
+export function withContradiction(ends: BoardPair): BoardPair {
+  const { before, after, captions } = ends;
+  const wrong = { processes: after.comparison.processes, demanded: '1' };
   return {
     ...ends,
-    after: { ...chainBoard(model, last), wrong },
-    captions: [ends.captions[0], `${ends.captions[1]}, but decides 0`],
+    after: { ...after, decisions: before.decisions, wrong },
+    captions: [captions[0], `${captions[1]}, but decides 0`],
     outcome: 'contradiction',
   };
 }

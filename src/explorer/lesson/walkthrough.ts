@@ -3,7 +3,7 @@ import type { Chain } from '../../similarity/chain/chain.js';
 import { count, grouped } from '../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../support/text/names.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
-import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
+import { type BoardPair, chainBoard, endsPair, pairOf, withContradiction } from './pair.js';
 import { purposeOf } from './purpose.js';
 import { describeSpread, firstToNotice, stillZero } from './step-sentences.js';
 import { viewsTable } from './views.js';
@@ -56,7 +56,7 @@ export class ChainWalkthrough {
     const { model } = this.chain;
     const ends = [model, this.#run(0), this.#run(this.steps), this.steps] as const;
     if (step === 0) return endsPair(...ends);
-    if (step === this.end) return contradictionPair(...ends);
+    if (step === this.end) return withContradiction(endsPair(...ends));
     const [previous, run] = [this.#run(step - 1), this.#run(step)];
     const pair = pairOf(chainBoard(model, previous, run), chainBoard(model, run, previous));
     // The links go by too fast to read two-round views digit by digit.

@@ -1,4 +1,4 @@
-import { type Child, each, h } from '../../../explorer/browser/dom.js';
+import { type Child, each, h, headerRow } from '../../../explorer/browser/dom.js';
 import { textButton } from '../../../explorer/browser/widgets/controls.js';
 import { BOUNDS, PROBLEMS } from '../bounds-table.js';
 import type { Tab } from '../tabs.js';
@@ -13,7 +13,6 @@ export function questionButtons({ id, questions = [] }: Tab, ask: (line: string)
     );
     return h('ul', {}, each('li', all));
   }
-  const heads = PROBLEMS.map(({ title }) => h('th', { scope: 'col' }, title));
   const rows = BOUNDS.map(({ title, cells }) =>
     h(
       'tr',
@@ -22,6 +21,6 @@ export function questionButtons({ id, questions = [] }: Tab, ask: (line: string)
       cells.map((it) => h('td', {}, it ? button(it.title, it.line) : 'not defined')),
     ),
   );
-  const head = h('tr', {}, h('th', { scope: 'col' }, 'Rounds for'), heads);
+  const head = headerRow(['Rounds for', ...PROBLEMS.map(({ title }) => title)]);
   return h('table', {}, h('thead', {}, head), h('tbody', {}, rows));
 }

@@ -2,9 +2,8 @@ import type { BoardLayout } from '../../../draw/board/board-layout.js';
 import { grouped } from '../../../support/text/count.js';
 import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
-import { type Child, each, fill, h, set } from '../dom.js';
+import { each, fill, h, headerRow, label, set } from '../dom.js';
 import { BoardView } from '../widgets/board-view.js';
-import { contradiction } from '../widgets/contradiction.js';
 import { textButton } from '../widgets/controls.js';
 import { emphasised } from './emphasised.js';
 
@@ -53,7 +52,7 @@ export class PairView {
     const isEnd = 'links' in between;
     for (const [i, it] of this.#captions.entries()) fill(it, emphasised(captions[i]!));
     const summary = (links: number): HTMLElement =>
-      outcome === 'contradiction' ? contradiction(`${grouped(links)} links`) : collapsed(links);
+      outcome === 'contradiction' ? contradiction(links) : collapsed(links);
     fill(this.#between, isEnd ? summary(between.links) : table(between));
     fill(this.#key, isEnd ? undefined : between.key);
     set(this.element, 'data-outcome', outcome);
@@ -82,17 +81,9 @@ export class PairView {
 
 function table({ subject, senders, rows }: ViewsTable): HTMLElement {
   const from = h('span', { class: 'boxes', 'aria-hidden': 'true' }, each('span', senders));
-  const header = (...content: readonly Child[]) => h('th', { scope: 'col' }, content);
-  const hiddenHeader = (words: string) => header(h('span', { class: 'hidden' }, words));
-  const side = (when: string) => header(h('small', {}, `${subject} ${when}`), from.cloneNode(true));
-  const headers = h(
-    'tr',
-    {},
-    hiddenHeader('process'),
-    side('before'),
-    hiddenHeader('result'),
-    side('after'),
-  );
+  const hidden = (words: string) => h('span', { class: 'hidden' }, words);
+  const side = (when: string) => [h('small', {}, `${subject} ${when}`), from.cloneNode(true)];
+  const headers = headerRow([hidden('process'), side('before'), hidden('result'), side('after')]);
   return h('table', {}, h('thead', {}, headers), h('tbody', {}, rows.map(row)));
 }
 
@@ -112,6 +103,19 @@ function view(own: ViewsRow['before'], other: ViewsRow['after']): HTMLElement {
   if (own === undefined) return h('td', {}, h('small', {}, 'crashed'));
   const boxes = own.map((box, i) => h(other && other[i] !== box ? 'mark' : 'span', {}, box));
   return h('td', {}, h('span', { class: 'boxes' }, boxes));
+}
+
+/** The end of the proof. */
+function contradiction(links: number): HTMLElement {
+  const side = (value: string, why: string) => h('p', {}, h('strong', {}, value), label(why));
+  return h(
+    'div',
+    { class: 'contradiction' },
+    h('h2', {}, 'Contradiction'),
+    side('0', `is carried along all ${grouped(links)} links`),
+    h('strong', {}, '≠'),
+    side('1', 'is required by validity'),
+  );
 }
 
 function collapsed(links: number): HTMLElement {
