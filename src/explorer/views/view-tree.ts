@@ -35,9 +35,10 @@ export function viewTree(comparison: Comparison, process: number, maxLeaves: num
     if (leaves + parts.length - 1 > maxLeaves) continue;
     leaves += parts.length - 1;
     next.parts = parts;
+    next.isFolded = false;
     queue.push(...parts.filter(({ round }) => round > 0));
   }
-  return toViewNode(comparison, root);
+  return root;
 }
 
 /** The last round that a process completes in both executions. */
@@ -46,18 +47,22 @@ function lastRound({ model, first, second }: Comparison, process: number): numbe
   return Math.min(...crashes) - 1;
 }
 
-/** A node of the tree under construction. It gets its `parts` when it is expanded. */
-interface PendingNode extends Pick<ViewNode, 'process' | 'round' | 'side' | 'differs'> {
-  parts?: readonly PendingNode[];
+/** A node of the tree under construction. It is folded until it gets its `parts`. */
+interface PendingNode extends ViewNode {
+  parts: readonly PendingNode[];
+  isFolded: boolean;
 }
 
 function pendingNode(
-  { viewsDiffer }: Comparison,
+  { first, second, viewsDiffer }: Comparison,
   process: number,
   round: number,
   side: ViewNode['side'],
 ): PendingNode {
-  return { process, round, side, differs: side === 'both' && viewsDiffer(process, round) };
+  const differs = side === 'both' && viewsDiffer(process, round);
+  const ownInputs = [first.execution.inputs[process]!, second.execution.inputs[process]!] as const;
+  const inputs = round === 0 ? ownInputs : undefined;
+  return { process, round, side, differs, inputs, parts: [], isFolded: round > 0 };
 }
 
 /** Picks nodes that differ first, then those closest to the root. */
@@ -79,15 +84,4 @@ function partsOf(
         pendingNode(comparison, it.process, round - 1, side === 'both' ? it.side : side),
       ),
   ];
-}
-
-function toViewNode(comparison: Comparison, { parts, ...node }: PendingNode): ViewNode {
-  const { first, second } = comparison;
-  const [a, b] = [first, second].map(({ execution }) => execution.inputs[node.process]!);
-  return {
-    ...node,
-    inputs: node.round === 0 ? [a!, b!] : undefined,
-    parts: parts?.map((part) => toViewNode(comparison, part)) ?? [],
-    isFolded: node.round > 0 && parts === undefined,
-  };
 }
