@@ -18,6 +18,7 @@ import { type Comparison, compare } from '../../similarity/link/comparison.js';
 import { type LinkMarks, marksOf } from '../../similarity/link/link-marks.js';
 import { count } from '../../support/text/count.js';
 import type { Names } from '../../support/text/names.js';
+import { linkRelation } from '../views/shown-step.js';
 import type { RowExecution, RowSign, ShownRow } from './proof-row.js';
 
 export interface RowDrawing {
@@ -144,11 +145,8 @@ function changesIn(step: Comparison, { isLink }: RowSign): LinkMarks | undefined
   return { ...marksOf(step), news: new Set(), silent: new Set() };
 }
 
-function relationOf({ witnesses }: Comparison, sign: RowSign): DrawnRelation {
-  if (!sign.isLink) return { kind: 'connected', witness: undefined };
-  const witness = sign.witness ?? witnesses[0];
-  const isSimilar = witness !== undefined && witnesses.includes(witness);
-  return { kind: isSimilar ? 'similar' : 'different', witness };
+function relationOf(step: Comparison, { isLink, witness }: RowSign): DrawnRelation {
+  return isLink ? linkRelation(step, witness) : { kind: 'connected', witness: undefined };
 }
 
 /** A row without failures needs no count, and one with omissions does not count crashes. */

@@ -19,7 +19,7 @@ import { DEFAULT_NAMES } from '../../support/text/names.js';
 import { rejectionOf } from '../embedded-chain.js';
 import { positionText } from '../position.js';
 import { contradictionStop } from '../tour/ends.js';
-import { type ShownStep, shownStep } from '../views/shown-step.js';
+import { linkRelation, type ShownStep, shownStep } from '../views/shown-step.js';
 import { endText } from '../views/spread.js';
 import { stepClaim, stepReasons } from '../views/step-words.js';
 import { phrases, prose, type ScreenLine, SPACER } from './lines.js';
@@ -93,11 +93,10 @@ function diagramLines(
 /** With an extra round, any witness will do, because the proof names none for that model. */
 function relationOf(
   { hasExtraRound }: TerminalState,
-  { level, fault, claimedWitness, comparison: { witnesses } }: ShownStep,
+  { level, fault, claimedWitness, comparison }: ShownStep,
 ): PlannedStep['relation'] {
   if (!level.isLink) return fault ? undefined : { kind: 'connected', witness: undefined };
-  const named = hasExtraRound ? witnesses[0] : claimedWitness;
-  return { kind: witnesses.some((p) => p === named) ? 'similar' : 'different', witness: named };
+  return linkRelation(comparison, hasExtraRound ? undefined : claimedWitness);
 }
 
 function reasonLines(

@@ -67,6 +67,12 @@ export function shownStep(
   };
 }
 
+/** The sign of a link. If the chain names no witness, the first process that qualifies is one. */
+export function linkRelation({ witnesses }: Comparison, witness = witnesses[0]) {
+  const isSimilar = witness !== undefined && witnesses.includes(witness);
+  return { kind: isSimilar ? 'similar' : 'different', witness } as const;
+}
+
 export function statusOf(level: ChainSpan, subject: ChainSubject): LevelStatus | undefined {
   if (subject.kind === 'generated') return undefined;
   if (faultIn(level, subject)) return 'invalid';

@@ -5,7 +5,6 @@ import { legendOf } from '../../../draw/layout/legend.js';
 import { decisionPhrases } from '../../../draw/model/decision.js';
 import { defaultMessages, linkDiagrams } from '../../../draw/model/link-diagrams.js';
 import {
-  type DrawnRelation,
   namedCell,
   namedRelation,
   type PictureCell,
@@ -25,6 +24,7 @@ import { executionSummary, shortNotation } from '../../../similarity/link/execut
 import type { Names } from '../../../support/text/names.js';
 import { arrange } from '../../pair-arrangement.js';
 import { positionText } from '../../position.js';
+import { linkRelation } from '../../views/shown-step.js';
 import { fill, h, label, set } from '../dom.js';
 import { legendItem, legendList, panelElements } from '../widgets/drawing.js';
 import { freeRoom, NOTES_HEIGHT } from './free-room.js';
@@ -183,9 +183,10 @@ export class LinkView {
       messages,
       decisions,
     });
+    const relation = linkRelation(comparison, this.#link.claimedWitness);
     return [before, after].map((step, i) => {
       const cell = { diagram: diagrams[i]!, name: nameOf(step, i) };
-      return namedCell({ ...cell, relation: i === 0 ? undefined : this.#relationOf() }, names);
+      return namedCell({ ...cell, relation: i === 0 ? undefined : relation }, names);
     });
   }
 
@@ -214,16 +215,9 @@ export class LinkView {
     this.#draw();
   }
 
-  #relationOf(): Exclude<DrawnRelation, { kind: 'asked' }> {
-    const { comparison, claimedWitness } = this.#link;
-    const witness = claimedWitness ?? comparison.witnesses[0];
-    const isSimilar = witness !== undefined && comparison.witnesses.includes(witness);
-    return { kind: isSimilar ? 'similar' : 'different', witness };
-  }
-
   #showRelation(): void {
-    const { names } = this.#link;
-    const relation = this.#relationOf();
+    const { comparison, claimedWitness, names } = this.#link;
+    const relation = linkRelation(comparison, claimedWitness);
     const { sign, witness } = symbolOf(namedRelation(relation, names));
     set(this.#relation, 'class', `relation ${relation.kind}`);
     fill(
