@@ -14,7 +14,7 @@ import { typedLink } from '../../report/chain/typed-link.js';
 import { PLAIN } from '../../report/style.js';
 import { variablesText } from '../../support/input/diagnostic.js';
 import { lineOf, linkOf, type StepInText, stepAt, witnessRange } from './chain-text.js';
-import { type EditedFormat, formatOf, openText } from './open-text.js';
+import { formatOf, openText } from './open-text.js';
 import { runTimeSliced } from './time-slicing.js';
 
 /** Returns the hover text for a position, or null if there is none. */
@@ -25,19 +25,13 @@ export async function hover(
   kind: MarkupKind = 'markdown',
 ): Promise<Hover | null> {
   const format = await formatOf(document, signal);
-  const words = (await hoverText(format, document, position, signal))?.trimEnd();
+  const text =
+    typeof format === 'string'
+      ? await HOVERS[format](document, position, signal)
+      : await format.describeLine(await openText(document.getText(), signal), position.line + 1);
+  const words = text?.trimEnd();
   if (words === undefined) return null;
   return { contents: { kind, value: kind === 'markdown' ? codeBlock(words) : words } };
-}
-
-async function hoverText(
-  format: EditedFormat,
-  document: TextDocument,
-  position: Position,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  if (typeof format === 'string') return HOVERS[format](document, position, signal);
-  return format.describeLine(await openText(document.getText(), signal), position.line + 1);
 }
 
 /** The fence is longer than any in the text, which may quote the document. */

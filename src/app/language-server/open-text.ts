@@ -50,11 +50,9 @@ function namedFormat({ uri, languageId }: TextDocument): string | undefined {
     .replace(/[?#].*/s, '')
     .split('.')
     .at(-1);
-  return [extension, languageId.replace(/^sameview-/, '')].find(isEditedFormat);
-}
-
-function isEditedFormat(name: string | undefined): boolean {
-  return [...PROOF_FORMATS, ...TOPIC_EDITORS.keys()].some((format) => format === name);
+  const language = languageId.replace(/^sameview-/, '');
+  const known = [...PROOF_FORMATS, ...TOPIC_EDITORS.keys()];
+  return [extension ?? '', language].find((name) => known.includes(name));
 }
 
 /** The server does not check simplices, and the reader for chains says what such a file is. */

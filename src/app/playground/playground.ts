@@ -310,7 +310,7 @@ class Playground {
     this.#runner.status.offerCheck(
       isUnchecked ? { name, check: () => this.#check(name) } : undefined,
     );
-    this.#runner.setFile(name);
+    this.#runner.file = name;
   }
 
   #check(name: string): void {

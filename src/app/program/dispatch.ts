@@ -19,11 +19,7 @@ const FIRST_STEPS = `${GET_STARTED}\nRun "sameview --help" for a list of command
  * Parses a command line, runs its command, and returns what to write. Help is an answer too.
  * @throws CommandError
  */
-export async function dispatch(
-  argv: readonly string[],
-  context: ProgramContext,
-  hostCommands: CommandHost['commands'],
-): Promise<Answers> {
+export async function dispatch(argv: readonly string[], context: ProgramContext): Promise<Answers> {
   const [first, second] = argv;
   if (first === undefined) {
     return programAnswer({ outcome: 'invalid', stderr: () => FIRST_STEPS });
@@ -33,18 +29,15 @@ export async function dispatch(
     return programAnswer({ outcome: 'holds', document: forShell(context, NOTATION_HELP) });
   }
   if (first === 'version') {
-    return parseAndRun(['--version'], context, hostCommands);
+    return parseAndRun(['--version'], context);
   }
 
   await assertNotFile(context, first);
-  return parseAndRun(argv, context, hostCommands);
+  return parseAndRun(argv, context);
 }
 
-async function parseAndRun(
-  argv: readonly string[],
-  context: ProgramContext,
-  hostCommands: CommandHost['commands'],
-): Promise<Answers> {
+async function parseAndRun(argv: readonly string[], context: ProgramContext): Promise<Answers> {
+  const hostCommands = context.printer.host.commands;
   const usage = usageContext(context, hostCommands);
   const parsed = await parseCommandLine(argv, usage, hostCommands);
 

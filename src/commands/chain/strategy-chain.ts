@@ -6,12 +6,6 @@ import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from '../model/model-of.js';
 import { type QuestionOptions, unanswered } from '../model/question.js';
 
-/** Builds a strategy's chain. @throws CommandError if the strategy has no chain in this model */
-function chainFor(strategy: Strategy, model: Model): Chain {
-  assertBuilt(strategy, model);
-  return STRATEGIES[strategy](model);
-}
-
 /** @throws CommandError if the strategy builds no chain in this model */
 export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void {
   const whyNotBuilt = notBuilt(strategy, model);
@@ -33,8 +27,7 @@ export function chainWithoutSearch(
   // A shortest chain may end where only a faulty process votes to abort.
   if (question.isByzantine && strategy === 'shortest' && model.problem?.validity === 'commit')
     throw unanswered(question, 'a shortest chain for Byzantine failures');
-  if (strategy !== 'shortest')
-    return model.problem ? constructedChain(model, strategy) : chainFor(strategy, model);
   if (!model.problem) assertBuilt(strategy, model);
-  return undefined;
+  if (strategy === 'shortest') return undefined;
+  return model.problem ? constructedChain(model, strategy) : STRATEGIES[strategy](model);
 }

@@ -32,7 +32,8 @@ export async function inductionPointer(
     return undefined;
   }
   if (!isProofForFewerRounds(chain, verdict) && !hasGeneralGap(chain)) {
-    const arguesInWords = verdict.word === 'invalid' && INDUCTION_WORD.test(startOf(input));
+    const arguesInWords =
+      verdict.word === 'invalid' && INDUCTION_WORD.test(readableText(input.head));
     if (!arguesInWords) {
       return undefined;
     }
@@ -49,7 +50,7 @@ export async function inductionPointer(
 function hasInduction({ model }: DiagnosedChain, input: Input, goal: CheckGoal): boolean {
   if (model === undefined) {
     // The reader has stopped above the model line, or the text is meant for every f.
-    const faulty = goal.faulty ?? /\bf\s*=\s*(\d+)/.exec(startOf(input))?.[1];
+    const faulty = goal.faulty ?? /\bf\s*=\s*(\d+)/.exec(readableText(input.head))?.[1];
     return faulty === undefined || Number(faulty) >= 2;
   }
 
@@ -79,8 +80,4 @@ function hasGeneralGap(chain: DiagnosedChain): boolean {
     default:
       return false;
   }
-}
-
-function startOf({ head }: Input): string {
-  return readableText(head);
 }

@@ -83,8 +83,8 @@ export class SessionRunner {
   #session: Session = { line: '', files: {} };
   #evaluation: Evaluation | undefined;
   #state: RunState = { phase: 'pending', reads: [] };
-  /** The file on the screen. */
-  #file: string | undefined;
+  /** The file on the screen, which the next result is shown for. */
+  file: string | undefined;
 
   constructor(
     readonly python: PythonSupport | undefined,
@@ -118,12 +118,7 @@ export class SessionRunner {
     this.#timer = window.setTimeout(() => void this.#evaluate(session), delay);
   }
 
-  /** Names the file on the screen, which the next result is shown for. */
-  setFile(file: string | undefined): void {
-    this.#file = file;
-  }
-
-  /** Shows the current result again, after `setFile`. */
+  /** Shows the current result again, after `file` has changed. */
   refresh(): void {
     if (this.#evaluation) this.#show(this.#evaluation);
     else if (this.#undrawn) this.#showDrawing(this.#undrawn);
@@ -153,7 +148,7 @@ export class SessionRunner {
   }
 
   #exploreCommands({ line }: Session): Commands | undefined {
-    return exploreCommands(commandsFor(this.#file, commandsOf(line), this.#evaluation));
+    return exploreCommands(commandsFor(this.file, commandsOf(line), this.#evaluation));
   }
 
   async #evaluate(session: Session): Promise<void> {
@@ -187,9 +182,9 @@ export class SessionRunner {
   /** Adds the diagram of the file on the screen to a result that is about several files. */
   async #drawFile(evaluation: Evaluation): Promise<void> {
     const session = this.#session;
-    const commands = commandsFor(this.#file, commandsOf(session.line), evaluation);
+    const commands = commandsFor(this.file, commandsOf(session.line), evaluation);
     this.#stop(session);
-    if (!evaluation.fileResults?.has(this.#file ?? '')) return;
+    if (!evaluation.fileResults?.has(this.file ?? '')) return;
 
     const run = this.#program.begin(() => undefined);
     const runHere = (its: Commands): Promise<Evaluation> => run(this.#input(session, its));
@@ -245,7 +240,7 @@ export class SessionRunner {
   }
 
   #showDrawing(evaluation: Evaluation): void {
-    this.status.showDrawing(focusOn(this.#file, this.#session, evaluation));
+    this.status.showDrawing(focusOn(this.file, this.#session, evaluation));
   }
 
   #finish(evaluation: Evaluation): void {
@@ -254,7 +249,7 @@ export class SessionRunner {
   }
 
   #show(evaluation: Evaluation): void {
-    const focus = focusOn(this.#file, this.#session, evaluation);
+    const focus = focusOn(this.file, this.#session, evaluation);
     this.#evaluation = evaluation;
     this.status.showVerdict(focus);
     this.actions.mark(evaluation.remarks ?? [], focus.goals);
@@ -263,7 +258,7 @@ export class SessionRunner {
   }
 
   #showResult(evaluation: Evaluation): void {
-    const { missing, subject } = focusOn(this.#file, this.#session, evaluation);
+    const { missing, subject } = focusOn(this.file, this.#session, evaluation);
     // A report on several files names each of them itself.
     const heading = evaluation.fileResults ? undefined : subject;
     this.result.show({ ...evaluation, missing, stderr: this.#notesOf(evaluation) }, heading);

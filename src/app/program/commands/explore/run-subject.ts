@@ -4,7 +4,7 @@ import type { Context } from '../../../../commands/framework/host/context.js';
 import type { InputFile } from '../../../../commands/framework/input/input.js';
 import type { OrByzantine } from '../../../../commands/model/model-of.js';
 import { assertTextbookAnswers } from '../../../../commands/model/question.js';
-import type { PageSubject, SubjectResult } from '../../../../explorer/subject/subject.js';
+import type { PageSubject } from '../../../../explorer/subject/subject.js';
 import {
   headerIn,
   subjectOfStory,
@@ -31,17 +31,7 @@ export async function runSubject(
   context.assertApplicable('file');
   assertTextbookAnswers(options.question, 'this file');
   context.assertApplicable('runFile');
-  const result = await subjectOf(context, files, format, options);
-  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, files[0]!.name);
-  return result.subject;
-}
 
-async function subjectOf(
-  context: Context,
-  files: readonly InputFile[],
-  format: RunFormat,
-  options: OrByzantine<SubjectOptions>,
-): Promise<SubjectResult> {
   const file = files[0]!;
   const name = files
     .map((it) => basename(it.name))
@@ -50,9 +40,15 @@ async function subjectOf(
   const header = await headerIn(context, options.header);
   if (header && logOptions(options))
     throw usageError('--header cannot be used with a vector-clock log');
-  if (format === 'run') return subjectOfRun(context, files, name, options);
+  if (format !== 'run' && options.crash !== undefined)
+    throw usageError('--crash requires a run file');
 
-  if (options.crash !== undefined) throw usageError('--crash requires a run file');
-  if (format === 'replication') return subjectOfStory(file, name);
-  return subjectOfTrace(context, file, name, header);
+  const readers = {
+    run: () => subjectOfRun(context, files, name, options),
+    replication: () => subjectOfStory(file, name),
+    'replication-trace': () => subjectOfTrace(context, file, name, header),
+  };
+  const result = await readers[format]();
+  if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
+  return result.subject;
 }
