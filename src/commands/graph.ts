@@ -21,12 +21,12 @@ import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { onFigure } from './framework/declare/ignored-options.js';
 import { withTable } from './framework/declare/option.js';
-import { type OptionTable, oneOf } from './framework/declare/option-spec.js';
+import { type OptionTable, oneOf, type ParsedOptions } from './framework/declare/option-spec.js';
 import { reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { performWithinLimit } from './framework/host/perform.js';
-import { type AlgorithmModelOptions, algorithmModelOf, modelArguments } from './model/model-of.js';
-import { type FigureNameOptions, figureNames } from './options/figure-names.js';
+import { algorithmModelOf, modelArguments } from './model/model-of.js';
+import { figureNames } from './options/figure-names.js';
 import { implyingProcesses } from './options/model.js';
 import { parseWholeNumber } from './options/number.js';
 import { pictureOptions } from './options/picture.js';
@@ -49,17 +49,6 @@ const HELP = `
 With a diagram format, such as -o FILE.svg, the output is a figure of the graph instead of the
 statistics. It shows α^0, α^n and a shortest chain, and is only available for small models.
 `;
-
-interface GraphOptions extends AlgorithmModelOptions, FigureNameOptions {
-  readonly symmetry?: boolean | undefined;
-  readonly eccentricity?: true | undefined;
-  readonly why?: true | undefined;
-  readonly limit?: number | undefined;
-  readonly export?: (typeof EXPORTS)[number] | undefined;
-  readonly json?: true | undefined;
-  readonly format?: (typeof FORMATS)[number] | undefined;
-  readonly output: string;
-}
 
 /**
  * Default state limits for the statistics (`figures`) and for an export. A search of this size
@@ -139,6 +128,8 @@ const OPTIONS = {
   json: JSON_OUTPUT,
   ...pictureOptions(FORMATS),
 } as const satisfies OptionTable;
+
+type GraphOptions = ParsedOptions<typeof OPTIONS>;
 
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES).description(

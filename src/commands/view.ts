@@ -5,18 +5,19 @@ import { writtenModel } from '../model/variant.js';
 import { viewOf } from '../model/view.js';
 import type { Answer } from '../report/answer.js';
 import { type ProcessView, processView, renderProcessView } from '../report/chain/process-view.js';
+import { diagnosticOf } from '../support/input/diagnostic.js';
 import { grouped, groupedCount } from '../support/text/count.js';
 import { jsonChunks } from '../support/text/json-chunks.js';
 import { CommandError } from './framework/command-error.js';
 import type { Declare } from './framework/declare/declaration.js';
 import { type HelpExample, withExamples } from './framework/declare/examples.js';
 import { pathArgument, withTable } from './framework/declare/option.js';
-import type { OptionTable } from './framework/declare/option-spec.js';
+import type { OptionTable, ParsedOptions } from './framework/declare/option-spec.js';
 import { type ResultOf, reportFields } from './framework/declare/result.js';
 import type { Context } from './framework/host/context.js';
 import { exists } from './framework/host/files.js';
 import { perform } from './framework/host/perform.js';
-import { type InspectOptions, inspectedExecutions, processIn } from './inspect/executions.js';
+import { inspectedExecutions, processIn } from './inspect/executions.js';
 import { processNumber } from './options/number.js';
 import { EXECUTION_MODEL_OPTIONS, FIRST } from './options/specs/model.js';
 import { JSON_OUTPUT } from './options/specs/output.js';
@@ -77,15 +78,11 @@ export const declare: Declare = (command, context, toAction) => {
     .action(toAction(RESULT, (argument, name, options) => view(context, argument, name, options)));
 };
 
-interface ViewOptions extends InspectOptions {
-  readonly process?: number | undefined;
-}
-
 async function view(
   context: Context,
   argument: string,
   second: string | undefined,
-  options: ViewOptions,
+  options: ParsedOptions<typeof OPTIONS>,
 ): Promise<Answer> {
   const isProcess = /^p_?\d+$/i.test(second ?? '') && !(await exists(context.files, argument));
   const nameInFile = isProcess ? undefined : second;
@@ -133,16 +130,11 @@ const MAX_NAMES = 4_000_000;
 /** In every round, a view lists the processes that were heard, missed and known about. */
 function assertReadable({ n, rounds }: Model, processes: number): void {
   const names = 2 * n * rounds * processes;
-  const limitText = grouped(MAX_NAMES);
-  if (names > MAX_NAMES)
-    throw new CommandError({
-      code: 'view.too-large',
-      at: undefined,
-      message:
-        `the views would list ${groupedCount(names, 'process name')}; ` +
-        `the limit is ${limitText}`,
-      hint: 'use --process p0 to show a single view',
-    });
+  if (names <= MAX_NAMES) return;
+  const listed = groupedCount(names, 'process name');
+  const message = `the views would list ${listed}; the limit is ${grouped(MAX_NAMES)}`;
+  const hint = 'use --process p0 to show a single view';
+  throw new CommandError(diagnosticOf('view.too-large', undefined, message, hint));
 }
 
 /** Maps items on demand, because the results may not fit into memory together. */

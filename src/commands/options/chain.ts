@@ -1,13 +1,9 @@
-import type { OptionTable } from '../framework/declare/option-spec.js';
+import type { OptionTable, ParsedOptions } from '../framework/declare/option-spec.js';
 import { ALWAYS_WHOLE } from '../framework/declare/subjects.js';
 import { parseBigInt } from './number.js';
 
 /** Which executions of a chain to write, and whether to include their names. */
-export interface ExecutionOptions {
-  readonly from?: bigint | undefined;
-  readonly count?: bigint | undefined;
-  readonly names?: boolean | undefined;
-}
+export type ExecutionOptions = ParsedOptions<typeof EXCERPT_OPTIONS>;
 
 /** The options that choose some executions of a chain, and whether they have names. */
 export const EXCERPT_OPTIONS = {
