@@ -20,7 +20,7 @@ import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import type { InputFile } from '../framework/input/input.js';
-import type { ModelOptions } from '../model/model-of.js';
+import type { StatedModel } from '../model/model-of.js';
 import { assertTextbookAnswers, type QuestionOptions } from '../model/question.js';
 import { modelRequirements } from '../options/requirements.js';
 import { checkLemmas, proofModel } from '../proof/check-lemmas.js';
@@ -49,7 +49,7 @@ export interface MissingChain {
 
 type Expanded = DescribedChain | MissingChain;
 
-interface FileOptions extends Partial<ModelOptions>, QuestionOptions {
+interface FileOptions extends StatedModel, QuestionOptions {
   readonly first?: number | undefined;
 }
 

@@ -18,7 +18,7 @@ import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import type { InputFile } from '../framework/input/input.js';
 import { MAX_EXECUTIONS, tooManyExecutions } from '../framework/output/figure-limits.js';
-import type { ModelOptions } from '../model/model-of.js';
+import type { StatedModel } from '../model/model-of.js';
 import type { QuestionOptions } from '../model/question.js';
 import { modelRequirements } from '../options/requirements.js';
 import { renumberingOf } from './renumbering.js';
@@ -37,7 +37,7 @@ export interface FamilyMember {
 export async function readForNames(
   context: Context,
   { name, input }: InputFile,
-  options: QuestionOptions & Partial<ModelOptions>,
+  options: QuestionOptions & StatedModel,
 ): Promise<CheckedChain> {
   const checked = await checkChain(input, {
     requirements: modelRequirements({ ...options, asksFor: 'part' }),

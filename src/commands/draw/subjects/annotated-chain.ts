@@ -17,7 +17,6 @@ import { once } from '../../../support/collections/lazy.js';
 import { runToEnd } from '../../../support/work.js';
 import { type DescribedChain, describedChain } from '../../chain/described-chain.js';
 import type { Context } from '../../framework/host/context.js';
-import { isQuoted } from '../../proof/chain-argument.js';
 import { hasLevels } from '../figures/levels.js';
 import type { DrawRequest } from '../request.js';
 import { namesIn } from '../style.js';
@@ -50,10 +49,7 @@ export async function readStructure(
     first,
     isGenerated: false,
     annotations: hasLemmas ? { ...annotations, hasOwnWitness: () => true } : annotations,
-    status: proofStatus(described, {
-      hasContradiction,
-      noun: nounOf({ isQuoted: isQuoted(proof.file) }),
-    }),
+    status: proofStatus(described, { hasContradiction, noun: nounOf(proof.options) }),
   });
 }
 

@@ -22,7 +22,6 @@ import { perform } from '../../framework/host/perform.js';
 import { MAX_EXECUTIONS } from '../../framework/output/figure-limits.js';
 import { assertSameProblem } from '../../model/question.js';
 import { modelRequirements } from '../../options/requirements.js';
-import { isQuoted } from '../../proof/chain-argument.js';
 import { renumberingOf } from '../../proof/renumbering.js';
 import { maySummarise, readingLimit, tooLongError } from '../file-limits.js';
 import {
@@ -74,13 +73,7 @@ export async function readChainFile(
     excerpt: isRow ? excerpt : { ...excerpt, forced: undefined },
     checked,
     generated: maySummarise(request) ? await generatedOriginal(context, checked) : undefined,
-    status: statusOf(
-      excerpt,
-      checked,
-      verdict,
-      request,
-      nounOf({ isQuoted: isQuoted(proof.file) }),
-    ),
+    status: statusOf(excerpt, checked, verdict, request, nounOf(proof.options)),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { nameIn } from '../../../model/notation/parse.js';
 import type { NamePattern } from '../../../model/notation/pattern.js';
 import type { CheckedChain } from '../../../proof/check/checked-chain.js';
+import type { Goal } from '../../../proof/verdict/goal.js';
 import type { ProofStatus } from '../../../report/chain/status.js';
 import type { LevelsOptions } from '../../../report/figure-content/table/levels-picture.js';
 import type { DrawnStatements } from '../../../report/figure-content/table/statements-picture.js';
@@ -9,7 +10,7 @@ import type { Chain } from '../../../similarity/chain/chain.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import type { MissingChain } from '../../chain/described-chain.js';
 import type { InputFile } from '../../framework/input/input.js';
-import type { ModelOptions } from '../../model/model-of.js';
+import type { StatedModel } from '../../model/model-of.js';
 import type { QuestionOptions } from '../../model/question.js';
 import type { ProofFile } from '../../proof/find-proof.js';
 
@@ -66,7 +67,7 @@ export interface FaultySubject extends MissingChain {
 
 /** A chain file or a proof with lemmas, and the model in which to read it. */
 export interface OpenProof extends ProofFile {
-  readonly options: Partial<ModelOptions> & QuestionOptions;
+  readonly options: StatedModel & QuestionOptions & Pick<Goal, 'isQuoted'>;
 }
 
 /** What is known about a chain beyond its links. */
