@@ -1,7 +1,8 @@
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { type CommandError, usageError } from '../../commands/framework/command-error.js';
 import { traitsOf } from '../../commands/framework/declare/option.js';
-import { shellWord, type UserShell } from '../../support/text/shell.js';
+import type { Context } from '../../commands/framework/host/context.js';
+import { shellWord } from '../../support/text/shell.js';
 import { jsonSpellingRemark } from './usage/json-spellings.js';
 
 /*
@@ -9,10 +10,7 @@ import { jsonSpellingRemark } from './usage/json-spellings.js';
  * silently change what a command line asks for.
  */
 
-interface CommandLine {
-  readonly argv: readonly string[];
-  readonly shell?: UserShell | undefined;
-}
+type CommandLine = Pick<Context, 'argv' | 'shell'>;
 
 /** Makes a command collect the values of a set, and throw a usage error for a doubtful value. */
 export function guardOptionValues(command: CommandUnknownOpts, line: CommandLine): void {

@@ -3,6 +3,7 @@ import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { visible } from '../../support/text/escape.js';
 import { list } from '../../support/text/list.js';
 import { usageError } from '../framework/command-error.js';
+import type { OutputForm } from '../framework/declare/declaration.js';
 import type { Context } from '../framework/host/context.js';
 import { checkBinaryFile } from '../framework/output/binary-file.js';
 import { EXTENSIONS, formatByExtension, formatOf, selects } from './specs/output.js';
@@ -10,10 +11,7 @@ import { EXTENSIONS, formatByExtension, formatOf, selects } from './specs/output
 /** Like `formatOf`, using the formats that a command declares, or text if it declares none. */
 export function formatIn(
   command: CommandUnknownOpts,
-  {
-    format,
-    output = '-',
-  }: { readonly format?: string | undefined; readonly output?: string | undefined },
+  { format, output = '-' }: OutputForm,
 ): string {
   const [first = 'text', ...others] = formatsOf(command) ?? [];
   return formatOf([first, ...others], { format, output });
@@ -44,14 +42,6 @@ const WRITERS: Readonly<Record<string, string>> = {
 /** These commands have no `--format`, and always write a web page. */
 const PAGE_COMMANDS = ['explore', 'lesson'];
 
-interface OutputOptions {
-  readonly format?: string;
-  readonly export?: string;
-  readonly output?: string;
-  readonly reporter?: string;
-  readonly json?: true;
-}
-
 /**
  * Checks the output file's extension. If no option names the format, an unknown extension gets the
  * default format, with a note.
@@ -61,7 +51,7 @@ export async function checkExtension(
   { note }: Context,
   command: CommandUnknownOpts,
 ): Promise<void> {
-  const options = command.opts() as OutputOptions;
+  const options = command.opts() as OutputForm & { readonly export?: string };
   const { output = '', reporter = 'human' } = options;
   const extension = extname(output).toLowerCase();
   const named = options.format ?? options.export;

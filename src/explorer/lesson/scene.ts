@@ -13,6 +13,8 @@ interface SceneWords {
   readonly title: string;
   /** Paragraphs that stay on screen throughout the scene. `*` encloses a key term. */
   readonly lead?: readonly string[];
+  /** The first instruction. Replies to the reader's moves replace it. */
+  readonly task: string;
   /** The text that the "More" button reveals. */
   readonly more: string;
 }
@@ -22,8 +24,6 @@ export type Solutions = (puzzle: Puzzle) => readonly Handle[];
 
 /** A scene in which the reader carries the decision 0 along a whole chain. */
 export interface Walkthrough extends SceneWords {
-  /** The first instruction. */
-  readonly task: string;
   readonly chain: (solutions: Solutions) => Chain;
 }
 
@@ -32,8 +32,6 @@ export interface Walkthrough extends SceneWords {
  * is an input, message or decision on the board, and also stands for the move of tapping it.
  */
 export interface Puzzle extends SceneWords {
-  /** The first instruction. Replies to the reader's moves replace it. */
-  readonly task: string;
   readonly model: Model;
   readonly start: Execution;
   /** The puzzle whose solution this one continues. */

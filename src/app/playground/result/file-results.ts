@@ -7,11 +7,7 @@ import type { VerdictSummary } from '../program.js';
 import { missingIn, verdictOf } from './verdict.js';
 
 /** The fields that `check` and `verify` report for each file, and for each size of a range. */
-interface FileReport {
-  readonly file: string;
-  readonly verdict: VerdictWord;
-  readonly verified: boolean;
-}
+type FileReport = Pick<CheckReport, 'file' | 'verdict' | 'verified'>;
 
 /** The outcome for each file of `check` or `verify`. Undefined unless there are several. */
 export function fileResultsOf(

@@ -8,6 +8,7 @@ import type { ProofRow } from '../../rows/proof-row.js';
 import type { ChainSubject } from '../../subject/subject.js';
 import type { Moves } from '../../tour/moves.js';
 import type { LevelWords, TourStop } from '../../tour/stop.js';
+import type { TourPlace } from '../../tour/trail.js';
 import type { PageFragment } from '../../url-fragment.js';
 import type { ShownStep } from '../../views/shown-step.js';
 import type { HistoryMode } from '../frame/address-bar.js';
@@ -57,7 +58,4 @@ export interface ChainContext {
 }
 
 /** The selected level, the process whose view is shown, the panel, and the stop of the tour. */
-export interface ChainPosition extends Pick<PageFragment, 'process' | 'tab' | 'around'> {
-  readonly level: ProofLevel;
-  readonly stop?: number | undefined;
-}
+export type ChainPosition = TourPlace & Pick<PageFragment, 'process' | 'tab'>;
