@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { bytesOf } from '../../support/input/bytes.js';
-import type { Work } from '../../support/work.js';
+import { runWithPauses, type Work } from '../../support/work.js';
 
 /** Milliseconds of work before other requests are answered. */
 const TIME_SLICE_MS = 20;
@@ -12,12 +12,8 @@ const CHUNK_SIZE = 1 << 12;
  * Runs long work, pausing so that other requests can be answered.
  * @throws the reason of `signal`
  */
-export async function runTimeSliced<T>(work: Work<T>, signal: AbortSignal): Promise<T> {
-  const pause = createPause(signal);
-  for (let step = work.next(); ; step = work.next()) {
-    if (step.done) return step.value;
-    await pause();
-  }
+export function runTimeSliced<T>(work: Work<T>, signal: AbortSignal): Promise<T> {
+  return runWithPauses(work, createPause(signal));
 }
 
 /** Like `runTimeSliced`, for a caller that consumes text as a byte stream. */

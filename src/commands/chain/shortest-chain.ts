@@ -4,6 +4,7 @@ import type { Chain } from '../../similarity/chain/chain.js';
 import { chainFromSteps } from '../../similarity/chain/changes-between.js';
 import { notBuilt } from '../../similarity/generate/strategy.js';
 import { canUseSymmetry, MAX_PROCESSES, shortest } from '../../similarity/graph/survey.js';
+import { diagnosticOf } from '../../support/input/diagnostic.js';
 import { grouped } from '../../support/text/count.js';
 import { LimitReached, type Work, withinLimit } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
@@ -27,12 +28,9 @@ export function* shortestChain(model: Model): Work<Chain> {
 
 function tooLarge(model: Model, why: string): CommandError {
   const size = describeModel(model);
-  return new CommandError({
-    code: 'chain.too-large',
-    at: undefined,
-    message: `too many executions to search for a shortest chain for ${size}: ${why}`,
-    hint: notBuilt('textbook', model)
-      ? 'use fewer processes or rounds'
-      : 'use --strategy textbook, which needs no search',
-  });
+  const message = `too many executions to search for a shortest chain for ${size}: ${why}`;
+  const hint = notBuilt('textbook', model)
+    ? 'use fewer processes or rounds'
+    : 'use --strategy textbook, which needs no search';
+  return new CommandError(diagnosticOf('chain.too-large', undefined, message, hint));
 }

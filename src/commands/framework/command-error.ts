@@ -1,5 +1,5 @@
 import { isIncomplete } from '../../support/input/code-kinds.js';
-import type { Diagnostic } from '../../support/input/diagnostic.js';
+import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 
 /**
  * Thrown for invalid input, invalid usage or work that exceeds a limit. The command ends without a
@@ -25,10 +25,5 @@ export function isLimitError(error: unknown): error is CommandError {
 
 /** The error for invalid or conflicting options and arguments. */
 export function usageError(message: string, hint?: string): CommandError {
-  return new CommandError({
-    code: 'usage',
-    at: undefined,
-    message,
-    ...(hint === undefined ? {} : { hint }),
-  });
+  return new CommandError(diagnosticOf('usage', undefined, message, hint));
 }

@@ -8,6 +8,7 @@ import { simplexLine, simplicesHeader } from '../../proof/set-agreement/format.j
 import { notProvable } from '../../proof/set-agreement/provable.js';
 import { subdivision } from '../../proof/set-agreement/subdivision.js';
 import type { ChunkedText } from '../../report/answer.js';
+import { diagnosticOf } from '../../support/input/diagnostic.js';
 import { groupedCount } from '../../support/text/count.js';
 import { LimitReached } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
@@ -32,11 +33,7 @@ export async function simplicesText(
   if (whyNotProvable) throw new CommandError(whyNotProvable);
   const simplices = await performWithinLimit(context, { doing: 'generating' }, subdivision(model));
   if (simplices instanceof LimitReached)
-    throw new CommandError({
-      code: 'simplices.too-large',
-      at: undefined,
-      message: simplices.message,
-    });
+    throw new CommandError(diagnosticOf('simplices.too-large', undefined, simplices.message));
   const task = { doing: 'written', unit: 'simplices', total: simplices.length };
   const size = {
     contents: groupedCount(simplices.length, 'simplex', 'simplices'),

@@ -6,6 +6,7 @@ import { csv, dot, graphml } from '../../similarity/graph/export/outline-formats
 import { notationOf, outline } from '../../similarity/graph/outline.js';
 import { ruleOf } from '../../similarity/graph/rule.js';
 import { type SimilarityGraph, similarityGraph } from '../../similarity/graph/similarity-graph.js';
+import { diagnosticOf } from '../../support/input/diagnostic.js';
 import type { Names } from '../../support/text/names.js';
 import type { Work } from '../../support/work.js';
 import { CommandError } from '../framework/command-error.js';
@@ -38,10 +39,8 @@ function decisionsOf(graph: SimilarityGraph, names: Names): Uint8Array {
   const [from, to] = rule.ends.map(
     ({ facet, value }) => `${notationOf(graph, facet, names)} (must decide ${value})`,
   );
-  throw new CommandError({
-    code: 'graph.connected',
-    at: undefined,
-    message: `no algorithm exists for ${describeModel(model)}: a chain joins ${from} and ${to}`,
-    hint: `run "sameview graph ${modelArguments(model)}" for details`,
-  });
+  const size = describeModel(model);
+  const message = `no algorithm exists for ${size}: a chain joins ${from} and ${to}`;
+  const hint = `run "sameview graph ${modelArguments(model)}" for details`;
+  throw new CommandError(diagnosticOf('graph.connected', undefined, message, hint));
 }

@@ -1,4 +1,5 @@
 import type { SkippedFile } from '../../../report/skipped-files.js';
+import type { WalkedFile } from '../../framework/input/walk.js';
 import type { InputError } from './input-errors.js';
 
 /** What a file or a folder on the command line stands for. */
@@ -15,12 +16,7 @@ export interface Listing {
   readonly advice?: string | undefined;
 }
 
-export interface ListedPath {
-  readonly path: string;
-  /** The same for all paths to one file. */
-  readonly realPath: string;
-  readonly isLink: boolean;
-}
+export type ListedPath = Omit<WalkedFile, 'isDangling'>;
 
 export interface ListedSkip extends SkippedFile {
   readonly realPath: string;

@@ -27,13 +27,10 @@ export async function composeFalseStep(
     throw failure;
   }
 
-  let drawn: Composition;
-  try {
-    drawn = await composePair(context, falseStep, request);
-  } catch (obstacle) {
+  const drawn = await composePair(context, falseStep, request).catch((obstacle: unknown) => {
     // The file's error matters more than the reason why it cannot be drawn.
     throw obstacle instanceof CommandError ? failure : obstacle;
-  }
+  });
 
   if (hides(style, 'mistakes')) {
     const notesAfter = [`note: this step is false: ${diagnostic.message}\n`];

@@ -4,7 +4,6 @@ import { fitsPlan } from '../../../proof/plan/plan.js';
 import { type Chain, type Step, stepsFrom } from '../../../similarity/chain/chain.js';
 import { length } from '../../../similarity/chain/derivation.js';
 import { constructedChain } from '../../../similarity/generate/construction.js';
-import { notBuilt, STRATEGIES } from '../../../similarity/generate/strategy.js';
 import type { Work } from '../../../support/work.js';
 
 /**
@@ -12,7 +11,7 @@ import type { Work } from '../../../support/work.js';
  * they name. Its lemmas give a plan without examining every link. Progress counts executions.
  */
 export function* matchGenerated(model: Model, steps: readonly Step[]): Work<Chain | undefined> {
-  const chain = fitsPlan(model) ? textbookChain(model) : undefined;
+  const chain = fitsPlan(model) ? constructedChain(model, 'textbook') : undefined;
   if (chain === undefined || length(chain.derivation) !== BigInt(steps.length - 1)) {
     return undefined;
   }
@@ -30,11 +29,4 @@ export function* matchGenerated(model: Model, steps: readonly Step[]): Work<Chai
     yield ++index;
   }
   return chain;
-}
-
-function textbookChain(model: Model): Chain | undefined {
-  if (model.problem) {
-    return constructedChain(model, 'textbook');
-  }
-  return notBuilt('textbook', model) ? undefined : STRATEGIES.textbook(model);
 }

@@ -1,7 +1,6 @@
-import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { usageError } from '../command-error.js';
-import type { Files } from '../host/files.js';
+import { type Files, realPathIn } from '../host/files.js';
 import { type GivenPath, pathsOf, traitsOf } from './option.js';
 import { type GivenOption, OptionRules } from './option-rules.js';
 
@@ -37,7 +36,7 @@ async function assertDistinct(outputs: readonly GivenPath[], files: Files): Prom
   const writers = new Map<string, string>();
   for (const { name, value } of outputs) {
     const status = await files.status(value).catch(() => undefined);
-    const path = (await files.realPath?.(value)) ?? resolve(files.directory, value);
+    const path = await realPathIn(files, value);
     if (writers.has(path) && status?.kind !== 'other') {
       throw usageError(
         `${writers.get(path)} and ${name} both write to ${value}`,

@@ -1,5 +1,6 @@
 import type { Handle } from '../../../draw/board/board.js';
-import { type Execution, isUnanimous } from '../../../kernel/model/execution.js';
+import { forcedValue } from '../../../kernel/chain/problem.js';
+import { isUnanimous } from '../../../kernel/model/execution.js';
 import { failureCount, input, isSent, message, messagesOf } from '../move.js';
 import { ownChain } from '../own-chain.js';
 import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
@@ -39,22 +40,21 @@ export const validity: Puzzle = {
           'All-0 inputs force 0, and all-1 inputs force 1. Your plan: get from one to the other ' +
           'in steps too small to change the decision.',
       };
-    const value = forcedValue(play.run);
+    const value = forcedValue(model, play.run);
     return value === undefined
       ? 'The inputs are mixed, so either decision is allowed. Tap until all inputs are equal.'
       : `All inputs are ${value}, so the processes must decide ${value}. Now force them to ` +
           `decide ${1 - value}.`;
   },
   hint: (play) => input(play.run.inputs.indexOf(hasSeenAll(play, 0) ? 0 : 1)),
-  draw: (run) => ({ marks: 'none', decisions: run.inputs.map(() => `${forcedValue(run) ?? '?'}`) }),
+  draw: (run) => ({
+    marks: 'none',
+    decisions: run.inputs.map(() => `${forcedValue(model, run) ?? '?'}`),
+  }),
 };
 
 function hasSeenAll({ runs }: PuzzleState, value: number): boolean {
   return runs.some((run) => isUnanimous(run, value));
-}
-
-function forcedValue(run: Execution): number | undefined {
-  return [0, 1].find((value) => isUnanimous(run, value));
 }
 
 export const witness: Puzzle = {
