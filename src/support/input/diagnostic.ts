@@ -16,6 +16,9 @@ export interface Position {
   readonly instance?: number;
 }
 
+/** The start of an input. @internal */
+export const START: Position = { line: 1, column: 1 };
+
 /**
  * Describes an error in an input: what is wrong, where, and how to fix it. Invalid input is
  * reported with this value rather than with an exception.

@@ -1,5 +1,5 @@
 import { bytesOf, GrowingBuffer, leadingSpaces } from './bytes.js';
-import { type Diagnostic, diagnosticOf } from './diagnostic.js';
+import { type Diagnostic, diagnosticOf, START } from './diagnostic.js';
 import { toUtf8 } from './encoding/encoding.js';
 import { LineEndings, MAX_LINE_BYTES, tooLong } from './lines.js';
 import { withoutFence } from './pasted-text.js';
@@ -144,8 +144,6 @@ function detectInput(
     ? undefined
     : new Input(format, isJson, undefined, head, rest, reading);
 }
-
-const START = { line: 1, column: 1 } as const;
 
 const UTF16 = diagnosticOf(
   'format.encoding',

@@ -1,11 +1,9 @@
 import { withPlainSpaces } from '../text/lookalike.js';
 import { GrowingBuffer, isSpace } from './bytes.js';
 import { FENCE_NOTE, fenceIn } from './code-fence.js';
-import type { Position } from './diagnostic.js';
+import { type Position, START } from './diagnostic.js';
 import { positionOf } from './encoding/encoding.js';
 import type { Reading } from './reading.js';
-
-const START: Position = { line: 1, column: 1 };
 
 /** Strips quoting and code fences, preserving line numbers. */
 export function withoutWrappers(whole: string, reading: Reading): string {

@@ -1,5 +1,5 @@
 import { GrowingBuffer } from './bytes.js';
-import { type Invalid, toInvalid } from './diagnostic.js';
+import { type Invalid, START, toInvalid } from './diagnostic.js';
 import { type Input, openInput, type TextSource } from './input.js';
 import { tooLong } from './lines.js';
 
@@ -31,7 +31,7 @@ export async function read<Result>(
   let length = 0;
   for await (const chunk of input) {
     length += chunk.length;
-    if (length > reader.limit) return toInvalid(tooLong({ line: 1, column: 1 }, reader.limit));
+    if (length > reader.limit) return toInvalid(tooLong(START, reader.limit));
     const result = reader.write(chunk);
     if (result) return result;
   }

@@ -1,4 +1,4 @@
-import { type Invalid, type Position, toInvalid } from '../diagnostic.js';
+import { type Invalid, START, toInvalid } from '../diagnostic.js';
 import { type FormatName, formatNamed, otherFormat, versionFault } from '../format.js';
 import { type Located, locateJson } from './located.js';
 import { minimalDocument } from './minimal-documents.js';
@@ -32,8 +32,6 @@ export function documentReader(
     return deep.value !== undefined && isValid(deep, validate) ? deep : json;
   };
 }
-
-const START: Position = { line: 1, column: 1 };
 
 /** Treats a value that overflows the validator's stack as invalid. */
 function isValid(value: Located, validate: Validate): boolean {

@@ -1,7 +1,7 @@
 import type { Path } from '../../../kernel/model/model.js';
 import { jsonIn } from '../../text/json.js';
 import { leadingSpaces, readableText } from '../bytes.js';
-import type { Position } from '../diagnostic.js';
+import { type Position, START } from '../diagnostic.js';
 import { LINE_FEED } from '../lines.js';
 import { CLOSE_ARRAY, COLON, JsonScanner, OPEN_ARRAY, OPEN_OBJECT, QUOTE } from './scanner.js';
 
@@ -35,8 +35,6 @@ export function positionAfter(bytes: Uint8Array, start: Position = START): Posit
   }
   return { line, column };
 }
-
-const START: Position = { line: 1, column: 1 };
 
 /** The number of bytes between two remembered positions. */
 const BLOCK_SIZE = 1024;

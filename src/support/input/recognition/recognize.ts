@@ -1,5 +1,5 @@
 import { readableText } from '../bytes.js';
-import type { Position } from '../diagnostic.js';
+import { type Position, START } from '../diagnostic.js';
 import { positionOf } from '../encoding/encoding.js';
 import { type FormatName, formatNamed } from '../format.js';
 
@@ -122,8 +122,6 @@ function undeclaredJson(text: string): Recognized | undefined {
   const name = isExport ? 'spans' : isLog ? 'log' : undefined;
   return name && { name, at: START, isDeclared: false };
 }
-
-const START: Position = { line: 1, column: 1 };
 
 function declared(name: string, at: Position): Recognized | undefined {
   const format = formatNamed(name);

@@ -5,6 +5,7 @@ import {
   type Invalid,
   invalid,
   type Position,
+  START,
   toInvalid,
 } from '../../../support/input/diagnostic.js';
 import { formatValidator } from '../../../support/input/json/document.js';
@@ -400,8 +401,6 @@ const NO_SERVERS = 'several etcd traces need a header that lists the servers';
 const SERVERS_HINT = 'write one with "protocol":"raft" and "servers", and pass it with --header';
 
 const NO_EXCERPTS = 'only a Raft log can be an excerpt, not a Paxos or etcd trace';
-
-const START: Position = { line: 1, column: 1 };
 
 /** Maximum number of other logger lines before the first etcd event. */
 const MAX_BEFORE_ETCD = 1000;

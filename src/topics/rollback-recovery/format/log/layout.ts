@@ -1,6 +1,6 @@
 import { addToGroup } from '../../../../support/collections/groups.js';
 import { cleanLine } from '../../../../support/input/clean-line.js';
-import type { Position } from '../../../../support/input/diagnostic.js';
+import { type Position, START } from '../../../../support/input/diagnostic.js';
 import { positionOf } from '../../../../support/input/encoding/encoding.js';
 import { timed } from '../../../../support/input/time-limit.js';
 
@@ -93,5 +93,5 @@ export function withoutPrefixes(logText: string, isSorted: boolean): LogText {
 
 /** Converts an offset in a log to a line and column. */
 export function positionIn(logText: string, offset: number): Position {
-  return positionOf(logText, offset, { line: 1, column: 1 });
+  return positionOf(logText, offset, START);
 }
