@@ -1,4 +1,5 @@
 import type { Event, EventPosition, Message, Run } from '../../model/events/run.js';
+import { firstFound } from '../../support/collections/first-found.js';
 
 /**
  * Why a run (each process's events, and the messages between them) is malformed. `message` is an
@@ -170,16 +171,4 @@ function orderFault(event: Event, at: EventPosition, events: Run['events']): Run
   if (event.kind === 'init') return { code: 'run.initial-state', at };
   const before = events[at.process]![at.index - 1]!;
   return before.kind === 'crash' ? { code: 'run.after-crash', at } : undefined;
-}
-
-/** Returns the first defined result of `find`. */
-function firstFound<T, R>(
-  items: readonly T[],
-  find: (item: T, index: number) => R | undefined,
-): R | undefined {
-  for (const [index, item] of items.entries()) {
-    const found = find(item, index);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

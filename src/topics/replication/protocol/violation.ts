@@ -1,3 +1,4 @@
+import { firstFound } from '../../../support/collections/first-found.js';
 import { type SlotValue, sameValue } from './command.js';
 import type { Server } from './server.js';
 
@@ -33,11 +34,7 @@ export function violationIn(
   servers: readonly Server[],
   isRequested: (value: SlotValue) => boolean,
 ): SafetyViolation | undefined {
-  for (const [i, server] of servers.entries()) {
-    const violation = violationOf(server, servers.slice(0, i), isRequested);
-    if (violation !== undefined) return violation;
-  }
-  return undefined;
+  return firstFound(servers, (server, i) => violationOf(server, servers.slice(0, i), isRequested));
 }
 
 /** The first violation in one server's state, or between it and `others`. */

@@ -1,4 +1,5 @@
 import { bisect } from '../../../support/collections/bisect.js';
+import { firstFound } from '../../../support/collections/first-found.js';
 import { list } from '../../../support/text/list.js';
 import type { ReplicationCode } from '../codes.js';
 import { type Ballot, ownerOf } from '../protocol/cluster.js';
@@ -83,17 +84,9 @@ function whyImpossible(start: Start): ImpossibleStart | undefined {
   return (
     conflictingVotes(start) ??
     unstartedBallot(start) ??
-    first(start.chosen, (it) => notChosen(start, it)) ??
-    first([...slots], (slot) => withoutHistory(start, slot))
+    firstFound(start.chosen, (it) => notChosen(start, it)) ??
+    firstFound([...slots], (slot) => withoutHistory(start, slot))
   );
-}
-
-function first<T, Fault>(all: readonly T[], check: (it: T) => Fault): Fault | undefined {
-  for (const it of all) {
-    const found = check(it);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }
 
 interface ServerVote extends Vote {
@@ -109,8 +102,8 @@ function votesAt(servers: readonly Server[], slot: number): readonly ServerVote[
 
 /** Finds two servers that accepted different values for the same slot and ballot. */
 function conflictingVotes({ servers }: Start): ImpossibleStart | undefined {
-  return first(servers, ({ id, votes }) =>
-    first(votes, ({ slot, ballot, value }) => {
+  return firstFound(servers, ({ id, votes }) =>
+    firstFound(votes, ({ slot, ballot, value }) => {
       const other = votesAt(servers.slice(0, id), slot).find(
         (it) => it.ballot === ballot && !sameValue(it.value, value),
       );
@@ -134,7 +127,7 @@ function conflictingVotes({ servers }: Start): ImpossibleStart | undefined {
  */
 function unstartedBallot({ servers, leaders }: Start): ImpossibleStart | undefined {
   const used = ballotsIn(servers).filter((it) => it > 0);
-  return first(used, (ballot) => {
+  return firstFound(used, (ballot) => {
     const owner = servers[ownerOf(ballot, leaders)]!;
     if (owner.promised >= ballot) return undefined;
     return {

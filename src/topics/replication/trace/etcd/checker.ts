@@ -1,3 +1,4 @@
+import { firstFound } from '../../../../support/collections/first-found.js';
 import type { RaftEvent, TraceHeader } from '../event.js';
 import { MAX_SERVERS } from '../header-fault.js';
 import { Backlog, type EventOrder, type Halt, type Logged } from '../order.js';
@@ -86,11 +87,7 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
   }
 
   #forward(lines: readonly Logged<EtcdLine>[]): Halt | undefined {
-    for (const logged of lines) {
-      const halt = this.next.add(logged);
-      if (halt) return halt;
-    }
-    return undefined;
+    return firstFound(lines, (logged) => this.next.add(logged));
   }
 }
 
@@ -179,11 +176,7 @@ class EtcdChecker {
   }
 
   #pushAll(events: Iterable<RaftEvent>, line: number): TraceFault | undefined {
-    for (const event of events) {
-      const broken = this.#checker.push(event, line);
-      if (broken) return broken;
-    }
-    return undefined;
+    return firstFound(events, (event) => this.#checker.push(event, line));
   }
 
   /**

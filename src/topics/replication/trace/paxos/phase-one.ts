@@ -1,3 +1,4 @@
+import { firstFound } from '../../../../support/collections/first-found.js';
 import {
   type PrepareEvent,
   type PromiseEvent,
@@ -119,17 +120,14 @@ export function checkPromise(context: PaxosContext, event: PromiseEvent): TraceF
   const ballot = server.lacksRole('acceptor') ?? state.ballots.findOrAdd(event.ballot);
   if ('code' in ballot) return ballot;
   const promise: PromiseContext = { ...context, ballot, reported: new Map() };
-  for (const [i, report] of (event.accepted ?? []).entries()) {
-    const broken = checkReport(promise, report, i);
-    if (broken) return broken;
-  }
   const range = slotsAbove(event, state.truncated);
-  const lower = belowPromiseFault(promise, range);
-  if (lower) return lower;
-  for (const slot of [...range.slots, ...server.accepted.from(range.from)]) {
-    const broken = ignoredVoteFault(promise, slot);
-    if (broken) return broken;
-  }
+  const broken =
+    firstFound(event.accepted ?? [], (report, i) => checkReport(promise, report, i)) ??
+    belowPromiseFault(promise, range) ??
+    firstFound([...range.slots, ...server.accepted.from(range.from)], (slot) =>
+      ignoredVoteFault(promise, slot),
+    );
+  if (broken) return broken;
   server.promised.add(range, { ballot, line });
   if (!ballot.promises.has(server.id)) ballot.promises.set(server.id, new FirstEventPerSlot());
   const isAnswer = ballot.startedIn.find(range) !== undefined;

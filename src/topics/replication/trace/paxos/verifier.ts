@@ -1,3 +1,4 @@
+import { firstFound } from '../../../../support/collections/first-found.js';
 import type { BallotName, TraceEvent, TraceHeader, WrittenEvent } from '../event.js';
 import {
   Backlog,
@@ -145,15 +146,12 @@ class ReceiptOrder implements EventOrder<WrittenEvent> {
     const ballots = [...this.#ballots]
       .map(([name, messages]) => ({ rank: new Rank(name, this.servers), messages }))
       .sort(({ rank: a }, { rank: b }) => Number(b.isBelow(a)) - Number(a.isBelow(b)));
-    for (const { messages } of ballots) {
-      const halt = this.#checkBallot(messages.sort((a, b) => phaseOf(a) - phaseOf(b)));
-      if (halt) return halt;
-    }
-    for (const message of [...this.#chosen, ...this.#local]) {
-      const halt = checkOrHalt(this.check, message);
-      if (halt) return halt;
-    }
-    return undefined;
+    const halt = firstFound(ballots, ({ messages }) =>
+      this.#checkBallot(messages.sort((a, b) => phaseOf(a) - phaseOf(b))),
+    );
+    return (
+      halt ?? firstFound([...this.#chosen, ...this.#local], (it) => checkOrHalt(this.check, it))
+    );
   }
 
   #messagesOf(written: BallotName): Message[] {

@@ -1,3 +1,4 @@
+import { firstFound } from '../../../../support/collections/first-found.js';
 import type { RaftEventOf } from '../event.js';
 import { fault, type TraceFault } from '../rule.js';
 import { recordDurableCopy } from './commitment.js';
@@ -67,11 +68,9 @@ export function guaranteedLog(state: RaftState, { disk, log, snapshot }: RaftSer
 
 /** A copy counts if it was appended in the entry's own term, even if it is persisted later. */
 function countWrites(context: RaftContext, writes: readonly LogWrite[]): TraceFault | undefined {
-  for (const { log, term } of writes) {
-    const broken = log.term === term ? recordDurableCopy(context, log) : undefined;
-    if (broken) return broken;
-  }
-  return undefined;
+  return firstFound(writes, ({ log, term }) =>
+    log.term === term ? recordDurableCopy(context, log) : undefined,
+  );
 }
 
 /**

@@ -1,3 +1,4 @@
+import { firstFound } from '../../../../support/collections/first-found.js';
 import { bytesOf, GrowingBuffer, readableText } from '../../../../support/input/bytes.js';
 import {
   type Invalid,
@@ -119,13 +120,11 @@ export class SpansReader implements Reader<RunResult> {
   }
 
   #read(parts: Iterable<ExportPart>): Invalid | undefined {
-    for (const part of parts) {
+    return firstFound(parts, (part) => {
       if (part.kind === 'text' && this.#spans.size === 0)
         this.#unsupported ??= textExport(readableText(part.text), startOf(part.line));
-      const fault = part.kind === 'text' ? this.#skip(part) : this.#readDocument(part);
-      if (fault) return fault;
-    }
-    return undefined;
+      return part.kind === 'text' ? this.#skip(part) : this.#readDocument(part);
+    });
   }
 
   /** Programs also print unrelated text in braces, so only malformed spans are rejected. */
