@@ -1,3 +1,5 @@
+import { doubled } from './rows.js';
+
 /**
  * A growable list of 32-bit integers. It uses a typed array, because an ordinary array would take
  * twice the memory.
@@ -11,11 +13,7 @@ export class IntList {
   }
 
   push(number: number): void {
-    if (this.#size === this.#cells.length) {
-      const cells = new Int32Array(2 * this.#cells.length);
-      cells.set(this.#cells);
-      this.#cells = cells;
-    }
+    if (this.#size === this.#cells.length) this.#cells = doubled(this.#cells);
     this.#cells[this.#size++] = number;
   }
 

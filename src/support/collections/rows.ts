@@ -63,9 +63,7 @@ export class Rows {
    */
   *reserve(more: number): Generator<undefined, void> {
     while (2 * (this.#size + more) > this.#mask + 1) {
-      const cells = new Int32Array(2 * this.#cells.length);
-      cells.set(this.#cells);
-      this.#cells = cells;
+      this.#cells = doubled(this.#cells);
       this.#slots = new Int32Array(2 * this.#slots.length).fill(-1);
       this.#mask = this.#slots.length - 1;
       for (let number = 0; number < this.#size; number++) {

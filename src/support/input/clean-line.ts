@@ -1,3 +1,5 @@
+import { jsonIn } from '../text/json.js';
+
 /** A line of a log as the program wrote it. */
 export interface CleanLine {
   readonly text: string;
@@ -38,12 +40,9 @@ const DOCKER_FILE = '{"log":"';
 
 function inDockerFile(line: string): string | undefined {
   if (!line.startsWith(DOCKER_FILE)) return undefined;
-  try {
-    const { log, stream } = JSON.parse(line) as { log: string; stream?: unknown };
-    return stream === undefined ? undefined : log.trimEnd().replaceAll('\n', ' ');
-  } catch {
-    return undefined;
-  }
+  const { log, stream } = (jsonIn(line) ?? {}) as { log?: unknown; stream?: unknown };
+  if (typeof log !== 'string' || stream === undefined) return undefined;
+  return log.trimEnd().replaceAll('\n', ' ');
 }
 
 /** Maps an offset in a line without colour codes to the offset in the original line. */

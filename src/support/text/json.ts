@@ -10,9 +10,7 @@ export function jsonDocument(data: unknown): string {
 /** Serialises data with sorted keys, so that the result does not depend on field order. */
 export function sortedJson(data: unknown): string {
   return JSON.stringify(data, (_, it: unknown) =>
-    typeof it === 'object' && it !== null && !Array.isArray(it)
-      ? Object.fromEntries(Object.entries(it).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : it,
+    isRecord(it) ? Object.fromEntries(Object.entries(it).sort(([a], [b]) => (a < b ? -1 : 1))) : it,
   );
 }
 

@@ -1,3 +1,4 @@
+import { jsonIn } from '../../text/json.js';
 import { textOf } from '../bytes.js';
 import { COLON } from './scanner.js';
 import { sizeOf } from './size.js';
@@ -11,14 +12,11 @@ export function parseQuickly(bytes: Uint8Array, maxValues: number, colons?: numb
   const isTooLarge = bytes.length > maxValues && sizeOf(bytes).values > maxValues;
   const text = isTooLarge ? undefined : textOf(bytes);
   if (text === undefined) return undefined;
-  try {
-    const value: unknown = JSON.parse(text);
-    const keys = keysIn(value, text.includes('\\'));
-    if (keys === undefined) return undefined;
-    return keys !== colons && hasDuplicateKey(bytes, keys) ? undefined : value;
-  } catch {
-    return undefined;
-  }
+  const value = jsonIn(text);
+  if (value === undefined) return undefined;
+  const keys = keysIn(value, text.includes('\\'));
+  if (keys === undefined) return undefined;
+  return keys !== colons && hasDuplicateKey(bytes, keys) ? undefined : value;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isRecord } from '../../../support/text/json.js';
 import type { ClientRequest } from './event.js';
 
 /** An event field: its JSON Schema, and an equivalent predicate that is much faster. */
@@ -114,11 +115,11 @@ export function objectTest(fields: Fields, optional: readonly string[] = []): Fi
     ]),
   );
   return (it) => {
-    if (typeof it !== 'object' || it === null || Array.isArray(it)) return false;
+    if (!isRecord(it)) return false;
     let count = optional.length;
     for (const key in it) {
       const check = checks.get(key);
-      if (!check?.isValid((it as Record<string, unknown>)[key])) return false;
+      if (!check?.isValid(it[key])) return false;
       if (check.isRequired) count++;
     }
     return count === checks.size;

@@ -15,6 +15,7 @@ import { validator } from '../../../support/input/json/validate.js';
 import { LineSplitter } from '../../../support/input/lines.js';
 import type { Reader } from '../../../support/input/reader.js';
 import { plural } from '../../../support/text/count.js';
+import { sortedJson } from '../../../support/text/json.js';
 import { list } from '../../../support/text/list.js';
 import { replicationCode } from '../codes.js';
 import { etcdVerifier } from './etcd/checker.js';
@@ -209,7 +210,8 @@ export class TraceReader implements Reader<ReadTrace> {
 
   /** Skips the header of a later file, unless it differs in more than its layout. */
   #compareHeader({ value, line }: LogRecord): Invalid | undefined {
-    if (sortedJson(value) === this.#headerJson) return void this.#mistakes?.starts.banner(line);
+    if (sortedJson(withoutSchemaKey(value)) === this.#headerJson)
+      return void this.#mistakes?.starts.banner(line);
     return invalid('format.schema', { line, column: 1 }, OTHER_HEADER, OTHER_HEADER_HINT);
   }
 
@@ -265,7 +267,7 @@ export class TraceReader implements Reader<ReadTrace> {
       };
     if (wrong) return toInvalid(wrong);
     this.#headerText = text;
-    this.#headerJson = sortedJson(value);
+    this.#headerJson = sortedJson(withoutSchemaKey(value));
     this.#begin(withExactIntegers(text, value as TraceHeader));
     return undefined;
   }
@@ -389,12 +391,6 @@ const OTHER_HEADER_HINT = 'give every log the same header, with its lists in the
 
 function isHeader(value: unknown): boolean {
   return Object(value).format === 'sameview/replication-trace';
-}
-
-function sortedJson(header: object): string {
-  return JSON.stringify(withoutSchemaKey(header), (_, it) =>
-    it?.constructor === Object ? Object.fromEntries(Object.entries(it).sort()) : it,
-  );
 }
 
 const NO_SERVERS = 'several etcd traces need a header that lists the servers';

@@ -5,7 +5,7 @@ import type { Context } from '../../../commands/framework/host/context.js';
 import { exists } from '../../../commands/framework/host/files.js';
 import { type InputFile, openFor } from '../../../commands/framework/input/input.js';
 import { assertNoOutputAmong, JoinedLogs } from '../../../commands/framework/input/joined-input.js';
-import { leadingSpaces } from '../../../support/input/bytes.js';
+import { isBlank } from '../../../support/input/bytes.js';
 import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote } from '../../../support/text/json.js';
@@ -74,7 +74,7 @@ export async function readNamedRun(
 ): Promise<SourcedRun> {
   const logs = new JoinedLogs(files);
   for (const { name, input } of logs.isSeveral ? files : [])
-    if (!input.fault && leadingSpaces(input.head) === input.head.length)
+    if (!input.fault && isBlank(input.head))
       await context.note(`${visible(name)}: note: this log is empty\n`);
   const { name, input } = await logs.open(context);
   const options = logOptions(source);

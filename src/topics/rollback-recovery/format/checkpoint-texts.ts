@@ -1,3 +1,4 @@
+import { groupBy } from '../../../support/collections/groups.js';
 import { type Invalid, invalid, type Position } from '../../../support/input/diagnostic.js';
 import { count } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
@@ -28,13 +29,12 @@ const MAX_LENGTH = 200;
 
 /** Asks which events are checkpoints. The texts are listed in the order in which they are given. */
 export function checkpointQuestion(texts: readonly string[], at: Position): Invalid {
-  const counts = new Map<string, number>();
-  for (const text of texts) counts.set(text.trim(), (counts.get(text.trim()) ?? 0) + 1);
-  const listed = [...counts].slice(0, MAX_LISTED).map(([text, times]) => {
+  const byText = groupBy(texts, (text) => text.trim());
+  const listed = [...byText].slice(0, MAX_LISTED).map(([text, { length: times }]) => {
     const shown = text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
     return `${visible(JSON.stringify(shown))} (${count(times, 'time')})`;
   });
-  const more = counts.size > MAX_LISTED ? ` and ${counts.size - MAX_LISTED} more` : '';
+  const more = byText.size > MAX_LISTED ? ` and ${byText.size - MAX_LISTED} more` : '';
   return invalid(
     recoveryCode('log.checkpoint'),
     at,

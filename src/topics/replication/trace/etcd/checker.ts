@@ -1,4 +1,5 @@
 import { firstFound } from '../../../../support/collections/first-found.js';
+import { addToGroup } from '../../../../support/collections/groups.js';
 import type { RaftEvent, TraceHeader } from '../event.js';
 import { MAX_SERVERS } from '../header-fault.js';
 import { Backlog, type EventOrder, type Halt, type Logged } from '../order.js';
@@ -58,8 +59,7 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
     if (name === 'InitState') this.#takeWaiting(server);
     const logged = { event: { server, traced }, record };
     if (name === 'InitState') this.#restarts.set(record.line, logged);
-    if (!this.#awaitingReady.has(server)) this.#awaitingReady.set(server, []);
-    this.#awaitingReady.get(server)!.push(logged);
+    addToGroup(this.#awaitingReady, server, logged);
     const halt = this.#backlog.add(logged);
     if (halt) return halt;
     if (this.#logsReady === false) return this.#forwardAll();

@@ -1,4 +1,5 @@
 import { firstFound } from '../../../../support/collections/first-found.js';
+import { addToGroup } from '../../../../support/collections/groups.js';
 import {
   type PrepareEvent,
   type PromiseEvent,
@@ -167,8 +168,7 @@ function checkReport(
     const message = `${words()}, but it was ${showValue(accepted.value)} on line ${line}`;
     return fault('trace.promise-reports-unaccepted', ['accepted', i, 'value'], message);
   }
-  if (!reported.has(slot)) reported.set(slot, []);
-  reported.get(slot)!.push(accepted);
+  addToGroup(reported, slot, accepted);
   return undefined;
 }
 

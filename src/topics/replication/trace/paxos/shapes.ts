@@ -1,3 +1,4 @@
+import { isRecord } from '../../../../support/text/json.js';
 import type { TraceEvent } from '../event.js';
 import {
   ballot,
@@ -36,9 +37,7 @@ const weights: Field = {
     description: 'The voting weight of each server. Default: 1.',
   },
   isValid: (it) =>
-    typeof it === 'object' &&
-    it !== null &&
-    !Array.isArray(it) &&
+    isRecord(it) &&
     Object.values(it).every((own) => weight.isValid(own) && (own as number) <= MAX_WEIGHT),
 };
 

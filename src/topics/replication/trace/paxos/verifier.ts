@@ -1,4 +1,5 @@
 import { firstFound } from '../../../../support/collections/first-found.js';
+import { addToGroup } from '../../../../support/collections/groups.js';
 import type { BallotName, TraceEvent, TraceHeader, WrittenEvent } from '../event.js';
 import {
   Backlog,
@@ -129,12 +130,12 @@ class ReceiptOrder implements EventOrder<WrittenEvent> {
   add(logged: Logged<WrittenEvent>): Halt | undefined {
     const { event, record } = logged;
     if (event.event === 'chosen') this.#chosen.push(logged);
-    else if ('ballot' in event) this.#messagesOf(event.ballot).push(logged);
+    else if ('ballot' in event) addToGroup(this.#ballots, canonicalName(event.ballot), logged);
     else this.#local.push(logged);
     // The message that announced an acceptance may have been lost.
     if (event.event === 'promise')
       for (const [report, it] of (event.accepted ?? []).entries())
-        this.#messagesOf(it.ballot).push({
+        addToGroup(this.#ballots, canonicalName(it.ballot), {
           event: { event: 'accept', server: event.server, ...it },
           record,
           report,
@@ -152,12 +153,6 @@ class ReceiptOrder implements EventOrder<WrittenEvent> {
     return (
       halt ?? firstFound([...this.#chosen, ...this.#local], (it) => checkOrHalt(this.check, it))
     );
-  }
-
-  #messagesOf(written: BallotName): Message[] {
-    const ballot = canonicalName(written);
-    if (!this.#ballots.has(ballot)) this.#ballots.set(ballot, []);
-    return this.#ballots.get(ballot)!;
   }
 
   /**

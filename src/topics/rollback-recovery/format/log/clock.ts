@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../../support/text/json.js';
 import { bareName } from '../process-name.js';
 
 /**
@@ -81,7 +82,7 @@ function bareClock(text: string): Clock | PositionalClock | undefined {
 
 function clockInJson(text: string, { isUnescaped = false } = {}): Clock | undefined {
   if (!/^"?\s*\{\s*\\?["}]/.test(text)) return undefined;
-  const value = parseJson(text);
+  const value = jsonIn(text);
   if (value === undefined && text.includes('\\"') && !isUnescaped)
     return clockInJson(text.replaceAll('\\"', '"'), { isUnescaped: true });
   if (typeof value === 'string') return clockInJson(value);
@@ -107,14 +108,6 @@ function withHosts(clock: Clock, hosts: readonly string[]): Clock {
   if (hosts.length === clock.size) return clock;
   const repeated = hosts.toSorted().find((host, i, sorted) => host === sorted[i + 1]);
   return repeated === undefined ? clock : new AmbiguousClock(clock, repeated);
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function isCount(value: unknown): value is number {
