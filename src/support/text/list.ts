@@ -1,3 +1,4 @@
+import { consecutiveRuns } from '../collections/numbers.js';
 import { type Names, processName } from './names.js';
 
 /** Joins names: `p1`, `p1 and p2`, `p1, p2 and p3`. The conjunction can be changed. */
@@ -13,17 +14,8 @@ export function processNames(processes: readonly number[], names: Names): string
 
 /** The items that `processNames` joins, such as `p1–p4` and `p7`. */
 export function processRanges(processes: readonly number[], names: Names): readonly string[] {
-  return ranges(processes).flatMap((range) => rangeNames(range, names));
-}
-
-function ranges(processes: readonly number[]): readonly (readonly number[])[] {
-  const found: number[][] = [];
-  for (const process of [...processes].sort((a, b) => a - b)) {
-    const range = found.at(-1);
-    if (range !== undefined && range.at(-1) === process - 1) range.push(process);
-    else found.push([process]);
-  }
-  return found;
+  const sorted = processes.toSorted((a, b) => a - b);
+  return consecutiveRuns(sorted).flatMap((range) => rangeNames(range, names));
 }
 
 function rangeNames(range: readonly number[], names: Names): readonly string[] {

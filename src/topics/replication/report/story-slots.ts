@@ -1,3 +1,4 @@
+import { sortedDistinct } from '../../../support/collections/numbers.js';
 import { plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
@@ -195,7 +196,7 @@ function stageOf(event: PaxosEvent): Stage | undefined {
 
 function caption(stage: Stage, events: readonly PaxosEvent[], names: Names): string {
   const first = events[0]!;
-  const servers = sorted(events.map((it) => it.server)).map((id) => processName(names, id));
+  const servers = sortedDistinct(events.map((it) => it.server)).map((id) => processName(names, id));
   const withSubject = (one: string, more: string) =>
     `${list(servers)} ${plural(servers.length, one, more)}`;
   if (first.kind === 'crash') return withSubject('crashes', 'crash');
@@ -203,7 +204,7 @@ function caption(stage: Stage, events: readonly PaxosEvent[], names: Names): str
   if (first.kind === 'promise')
     return `Phase 1: ${withSubject('promises', 'promise')} ballot ${first.ballot}`;
   if (first.kind === 'campaign') return `Phase 1 for ${describeSlots(first.slots)}`;
-  const numbers = sorted(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
+  const numbers = sortedDistinct(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
   const slots = `${plural(numbers.length, 'slot')} ${ranges(numbers)}`;
   if (stage === 'reported') return `After phase 2 for ${slots}: reported values`;
   if (stage === 'gap') return `After phase 2 for ${slots}: no-ops fill the gaps`;
@@ -215,8 +216,4 @@ function usedPromisesText({ leader, servers }: UsedPromises, names: Names): stri
   const promisers = list(servers.map((it) => processName(names, it)));
   const promises = plural(servers.length, 'promise');
   return `${processName(names, leader)} uses the ${promises} from ${promisers}`;
-}
-
-function sorted(numbers: readonly number[]): readonly number[] {
-  return [...new Set(numbers)].sort((a, b) => a - b);
 }

@@ -1,3 +1,4 @@
+import { consecutiveRuns } from '../../../support/collections/numbers.js';
 import { count, plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
@@ -22,13 +23,9 @@ export function ranges(slots: readonly number[]): string {
 
 /** The ranges of consecutive slots among sorted slots, such as `1–10` and `13`. */
 export function slotRanges(slots: readonly number[]): readonly string[] {
-  const found: { from: number; to: number }[] = [];
-  for (const slot of slots) {
-    const last = found.at(-1);
-    if (last?.to === slot - 1) last.to = slot;
-    else found.push({ from: slot, to: slot });
-  }
-  return found.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
+  return consecutiveRuns(slots).map((run) =>
+    run.length === 1 ? `${run[0]}` : `${run[0]}–${run.at(-1)}`,
+  );
 }
 
 /** Describes the slots that a phase-1 message covers. */

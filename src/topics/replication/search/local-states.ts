@@ -1,4 +1,5 @@
 import { Interner } from '../../../support/collections/interner.js';
+import { sortedDistinct } from '../../../support/collections/numbers.js';
 import type { Instance } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import { campaignBallot } from '../protocol/proposer.js';
@@ -68,7 +69,7 @@ export class LocalStates {
     const known = this.#received[state]?.get(messages);
     if (known !== undefined) return known;
     const { server, inbox } = this.#states.item(state);
-    const union = inOrder([...this.#sets.item(inbox), ...this.#sets.item(messages)]);
+    const union = sortedDistinct([...this.#sets.item(inbox), ...this.#sets.item(messages)]);
     const after = this.#states.numberOf({ server, inbox: this.#sets.numberOf(union) });
     this.#received[state]?.set(messages, after);
     return after;
@@ -118,14 +119,14 @@ export class LocalStates {
   }
 
   #byReceiver(sent: readonly PaxosMessage[]): LocalTransition['sent'] {
-    return inOrder(sent.map(({ to }) => to)).map((receiver) => ({
+    return sortedDistinct(sent.map(({ to }) => to)).map((receiver) => ({
       receiver,
       messages: this.#setOf(sent.filter(({ to }) => to === receiver)),
     }));
   }
 
   #setOf(messages: readonly PaxosMessage[]): number {
-    return this.#sets.numberOf(inOrder(messages.map((it) => this.#messages.numberOf(it))));
+    return this.#sets.numberOf(sortedDistinct(messages.map((it) => this.#messages.numberOf(it))));
   }
 }
 
@@ -133,7 +134,3 @@ export class LocalStates {
 type Trigger = number | 'campaign' | 'crash' | 'stop-waiting';
 
 type LocalReaction = Omit<LocalTransition, 'to'> & { readonly server: number };
-
-function inOrder(numbers: readonly number[]): readonly number[] {
-  return [...new Set(numbers)].sort((a, b) => a - b);
-}

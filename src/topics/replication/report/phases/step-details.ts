@@ -1,3 +1,4 @@
+import { sortedDistinct } from '../../../../support/collections/numbers.js';
 import { count, plural } from '../../../../support/text/count.js';
 import type { PrepareEvent, TraceValue } from '../../trace/event.js';
 import { shortName } from '../../trace/trace-of.js';
@@ -80,7 +81,7 @@ function entryLines(all: readonly Entry[], focus: SlotFocus, most: number): read
 
 /** The slots that a phase 1 covers, unless it covers all. */
 function askedLines(prepares: readonly PrepareEvent[]): readonly StepDetail[] {
-  const slots = sorted(prepares.flatMap((it) => it.slots ?? []));
+  const slots = sortedDistinct(prepares.flatMap((it) => it.slots ?? []));
   const listed = slotRanges(slots);
   const from = prepares.find((it) => it.from !== undefined)?.from;
   if (listed.length === 0 && (from ?? 1) <= 1) return [];
@@ -100,13 +101,9 @@ function slotsOf(entries: readonly Entry[]): string {
 
 /** A few ranges after `prefix`, or else the number of slots. */
 function slotsText(slots: readonly number[], prefix = ''): string {
-  const distinct = sorted(slots);
+  const distinct = sortedDistinct(slots);
   const found = slotRanges(distinct);
   return found.length > MAX_RANGES ? count(distinct.length, 'slot') : prefix + found.join(', ');
-}
-
-function sorted(slots: readonly number[]): readonly number[] {
-  return [...new Set(slots)].sort((a, b) => a - b);
 }
 
 function valueText(value: TraceValue): string {
