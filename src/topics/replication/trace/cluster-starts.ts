@@ -1,4 +1,4 @@
-import type { RaftEvent, TermName } from './event.js';
+import type { RaftEvent } from './event.js';
 
 /** The banners that the MIT 6.5840 labs, `go test -v`, GoogleTest and Cargo print for a test. */
 const TEST_BANNER = /^\s*(?:Test(?: \([^)]*\))?: |=== RUN\s|\[ RUN +\]|test \S+ \.\.\.)/;
@@ -80,9 +80,6 @@ export class ClusterStarts {
 }
 
 function termOfElection(event: RaftEvent): number | undefined {
-  return event.event === 'vote' || event.event === 'lead' ? numberOf(event.term) : undefined;
-}
-
-function numberOf(term: TermName): number {
-  return typeof term === 'number' ? term : Number.parseInt(term, 10);
+  const isElection = event.event === 'vote' || event.event === 'lead';
+  return isElection ? Number.parseInt(String(event.term), 10) : undefined;
 }

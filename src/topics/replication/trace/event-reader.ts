@@ -11,11 +11,12 @@ import type { TraceHeader } from './event.js';
 import type { EventSources } from './event-sources.js';
 import { type EventShapes, isEventOf } from './fields.js';
 import { withExactIntegers } from './large-integers.js';
+import type { LogRecord } from './line-parser.js';
 import { Mapper } from './mapping.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
 import { mappedRaftFields } from './raft/opt-in.js';
 import { RAFT_FIELDS } from './raft/shapes.js';
-import { fieldPosition, type LogRecord } from './record-splitter.js';
+import { fieldPosition } from './record-splitter.js';
 import { eventSchema } from './schema.js';
 import type { SkippedLines } from './skipped-lines.js';
 

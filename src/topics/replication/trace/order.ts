@@ -1,5 +1,5 @@
 import { grouped } from '../../../support/text/count.js';
-import type { LogRecord } from './record-splitter.js';
+import type { LogRecord } from './line-parser.js';
 import { type Awaits, type BlockedServer, rootCause } from './root-cause.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 

@@ -17,8 +17,6 @@ import type { TraceMapping } from './event.js';
 import { type LogRecord, parseLines, type UnparsedLine } from './line-parser.js';
 import type { SkippedLines } from './skipped-lines.js';
 
-export type { LogRecord };
-
 /** The position of a field in a record. This is rarely needed, so it parses the text again. */
 export function fieldPosition({ line, column, text, parser }: LogRecord, path: Path): Position {
   if (parser !== undefined) {

@@ -43,8 +43,7 @@ export class SlotRecord {
   executedIn = 0;
 
   find(ballot: BallotRecord): ProposalRecord | undefined {
-    for (const proposal of this.proposals) if (proposal.ballot === ballot) return proposal;
-    return undefined;
+    return this.proposals.find((proposal) => proposal.ballot === ballot);
   }
 
   /** The proposals of a value, in any ballot or in the given one. */

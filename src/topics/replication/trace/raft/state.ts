@@ -1,7 +1,7 @@
 import { bisect } from '../../../../support/collections/bisect.js';
 import type { TermName, TraceHeader, TraceValue } from '../event.js';
 import { RaftDisk } from './disk.js';
-import { type Leadership, type LoggedValue, RaftEntry, RaftTerm } from './entry.js';
+import { type LoggedValue, RaftEntry, RaftTerm } from './entry.js';
 import { announces } from './opt-in.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
@@ -57,23 +57,20 @@ export class RaftState {
     this.root = new RaftEntry(start?.index ?? 0, this.term(start?.index ? start.term : 0));
     this.committed = this.root;
     for (const name of servers) this.serverNamed(name);
-    if (start?.leader !== undefined)
-      this.elect(this.serverNamed(start.leader), this.term(start.term), 0).hasCommitted = true;
   }
 
   /** Makes a server the leader of a term. */
-  elect(server: RaftServer, term: RaftTerm, line: number): Leadership {
+  elect(server: RaftServer, term: RaftTerm, line: number): void {
     server.vote(term, server.name, line);
-    return this.recordLeader(server, term, line);
+    this.recordLeader(server, term, line);
   }
 
   /** Like `elect`, but leaves the server's own state as it is. */
-  recordLeader(server: RaftServer, term: RaftTerm, line: number): Leadership {
+  recordLeader(server: RaftServer, term: RaftTerm, line: number): void {
     const { name, log } = server;
     const voters = this.votersOf(server);
     const [entries, stored] = [new Map(), new Map()];
     term.leader = { server: name, line, log, voters, entries, stored, hasCommitted: false };
-    return term.leader;
   }
 
   /** Returns the server with this name, creating it with the common initial log if needed. */
