@@ -9,11 +9,11 @@ import { capitalize } from '../../../support/text/capitalize.js';
 import { count, grouped, plural } from '../../../support/text/count.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import type { SlotStep } from '../report/figures/slot-history.js';
-import { slotsByEvent } from '../report/story-slots.js';
+import { slotsByEvent, storyName } from '../report/story-slots.js';
 import { brokenRuleText, SAFETY_WORDS, violationText } from '../report/text.js';
 import { traceConclusion } from '../report/trace-answer.js';
 import { traceSlots } from '../report/trace-slots.js';
-import { recordStory, runOf } from '../story/run-of.js';
+import { recordStory } from '../story/run-of.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import type { RecordedTrace } from '../trace/recorded-trace.js';
 import type { LogSubject } from './log-subject.js';
@@ -61,15 +61,13 @@ export function replicationSubject(
 ): SubjectResult {
   if (found.events.length > MAX_STEPS) return tooLong(found.events.length);
   const rule = brokenRuleText(story.cluster);
+  const recorder = recordStory(story, found);
   return runSubject({
     file,
-    title: story.title ?? 'State machine replication',
+    title: storyName(story),
     verdict: storyVerdict(found),
-    run: runOf(story, found),
-    steps: logSteps(
-      slotsByEvent(story, found, DEFAULT_NAMES).steps,
-      recordStory(story, found).lengths(),
-    ),
+    run: recorder.run(),
+    steps: logSteps(slotsByEvent(story, found, DEFAULT_NAMES).steps, recorder.lengths()),
     remarks: rule ? [rule, LEGEND] : [LEGEND],
   });
 }

@@ -1,8 +1,8 @@
 import type { Drawable } from '../../../draw/output/drawable.js';
 import { render } from '../../../draw/output/render.js';
-import type { Recording } from '../protocol/run-recorder.js';
+import { type Recording, recordActions } from '../protocol/run-recorder.js';
 import type { Lasso } from '../search/duel.js';
-import { deliveredOnly, replayToRun } from './picture.js';
+import { actionLines, deliveredOnly } from './picture.js';
 
 /*
  * The report of `replicate duel`, a livelock in which Paxos leaders pre-empt each other. A lasso is
@@ -12,7 +12,7 @@ import { deliveredOnly, replayToRun } from './picture.js';
 /** Describes an infinite schedule: its prefix and loop, what it demonstrates, and a diagram. */
 export function duelText(lasso: Lasso, picture: Drawable): string {
   const { cluster, start, prefix, loop, shift } = lasso;
-  const lines = replayToRun(cluster, start.servers, [...prefix, ...loop]).lines(5);
+  const lines = actionLines(cluster, start.servers, [...prefix, ...loop], 5);
   const [before, repeated] = [lines.slice(0, prefix.length), lines.slice(prefix.length)];
   return `This schedule runs the prefix once and then repeats the loop forever.
 Every message is delivered and no server crashes, but no value is ever chosen.
@@ -28,5 +28,5 @@ ${render(picture, { format: 'text' })}`;
 
 /** The prefix and one iteration of the loop. */
 export function duelRun({ cluster, start, prefix, loop }: Lasso): Recording {
-  return deliveredOnly(replayToRun(cluster, start.servers, [...prefix, ...loop]).recording);
+  return deliveredOnly(recordActions(cluster, start.servers, [...prefix, ...loop]));
 }

@@ -2,13 +2,13 @@ import type { Style } from '../../../report/style.js';
 import { count, grouped, groupedCount } from '../../../support/text/count.js';
 import { DEFAULT_NAMES, type Names } from '../../../support/text/names.js';
 import { type Instance, startOf } from '../protocol/instance.js';
-import type { Recording } from '../protocol/run-recorder.js';
+import { type Recording, recordActions } from '../protocol/run-recorder.js';
 import type { Action } from '../protocol/step.js';
 import type { Exploration } from '../search/explore.js';
 import type { ScheduleTotals } from '../search/schedule.js';
 import type { Liveness } from '../search/stable-leader.js';
 import type { Account } from './phases/phase-picture.js';
-import { deliveredOnly, type MessagesChoice, replayToRun, smallPicture } from './picture.js';
+import { actionLines, deliveredOnly, type MessagesChoice, smallPicture } from './picture.js';
 import { brokenRuleText, describeInstance, SAFETY_WORDS, violationText } from './text.js';
 
 /*
@@ -44,7 +44,7 @@ export function isViolated(exploration: Exploration): exploration is Violated {
 
 /** A shortest run to a violation. */
 export function counterexampleRun({ instance, outcome }: Violated): Recording {
-  const { recording } = replayToRun(instance.cluster, startOf(instance), outcome.actions);
+  const recording = recordActions(instance.cluster, startOf(instance), outcome.actions);
   return deliveredOnly(recording, { keepSteps: true });
 }
 
@@ -126,7 +126,7 @@ export function livenessText(liveness: Liveness, style: Style): string {
 
 /** A numbered list of actions and their effects, starting from the initial state. */
 function actionList(instance: Instance, actions: readonly Action[]): string {
-  return replayToRun(instance.cluster, startOf(instance), actions).lines(4).join('');
+  return actionLines(instance.cluster, startOf(instance), actions, 4).join('');
 }
 
 /** The verdict on a batch of random schedules, with totals. */

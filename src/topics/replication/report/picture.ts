@@ -25,7 +25,7 @@ export function messagePicture(
   { messages }: MessagesChoice,
 ): (PhaseDiagram & TopicFigure) | Picture {
   if (messages !== 'all') return withKind(phasePicture(recording, account), REPLICATION_FIGURES);
-  return runPicture(recording.run, account.title, account);
+  return runPicture(recording.run, account);
 }
 
 /** Maximum number of arrows in a text diagram that accompanies a report. */
@@ -47,12 +47,8 @@ export function smallPicture(
  * A diagram of the servers' messages, in the order in which they are sent, received and lost. A
  * decision is drawn where a server learns a chosen value.
  */
-export function runPicture(
-  run: Run,
-  name: string,
-  { caption, names, isBroken }: Omit<Account, 'title'> = {},
-): Picture {
-  const picture = single({ run, name }, { remarks: isBroken ? [] : [GLOSSARY], names });
+export function runPicture(run: Run, { title, caption, names, isBroken }: Account): Picture {
+  const picture = single({ run, name: title }, { remarks: isBroken ? [] : [GLOSSARY], names });
   const cells = picture.cells.map((cell) => ({
     ...cell,
     diagram: { ...cell.diagram, marksContinuation: true },
@@ -64,21 +60,16 @@ const GLOSSARY =
   'A leader sends prepare, and then accept once a quorum has promised. ' +
   'A server decides when it learns that a quorum has accepted a value.';
 
-/** Replays actions. Returns their recording, and one text line per action. */
-export function replayToRun(
+/** Replays actions, and describes each in a line. Their numbers are padded to `width`. */
+export function actionLines(
   cluster: Cluster,
   start: readonly Server[],
   actions: readonly Action[],
-) {
-  const { steps, ...recording } = recordActions(cluster, start, actions);
-  return {
-    recording,
-    lines: (width: number) =>
-      steps.map(
-        (it, i) =>
-          `${`${i + 1}`.padStart(width)}  ${transitionText(actions[i]!, it, DEFAULT_NAMES)}\n`,
-      ),
-  };
+  width: number,
+): readonly string[] {
+  return recordActions(cluster, start, actions).steps.map(
+    (it, i) => `${`${i + 1}`.padStart(width)}  ${transitionText(actions[i]!, it, DEFAULT_NAMES)}\n`,
+  );
 }
 
 /**

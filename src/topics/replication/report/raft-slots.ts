@@ -27,7 +27,7 @@ const [SHOWN_INDEXES, SHOWN_AFTER_VIOLATION] = [24, 3];
 export function raftSlots(
   history: RaftHistory,
   verdict: RecordedTrace['verdict'],
-  title: string,
+
   names: Names,
 ): SlotHistory {
   // The history keeps only recent moments. `before` has the servers' states before those.
@@ -67,7 +67,7 @@ export function raftSlots(
     });
   }
   const legend = state.hasPersists ? { ...WORDS, accepted: 'appended' } : WORDS;
-  return { title, names: shown, words: legend, steps };
+  return { title: 'Raft log', names: shown, words: legend, steps };
 }
 
 /** Tracks the displayed cells, so that each step records only those that change. */

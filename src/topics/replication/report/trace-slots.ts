@@ -9,15 +9,13 @@ import { loggedName, traceEventText } from './text.js';
 
 /** How the servers' logs change in a Raft log or Paxos trace. */
 export function traceSlots(trace: RecordedTrace, names: Names): SlotHistory {
-  return trace.raft
-    ? raftSlots(trace.raft, trace.verdict, 'Raft log', names)
-    : loggedSlots(trace, 'Paxos trace', names);
+  return trace.raft ? raftSlots(trace.raft, trace.verdict, names) : loggedSlots(trace, names);
 }
 
 /** The slots after each event of a Paxos trace, including the event that violates a rule. */
 function loggedSlots(
   { run, steps, wrong }: RecordedTrace,
-  title: string,
+
   names: Names,
 ): SlotHistory {
   const { names: servers } = run;
@@ -32,7 +30,7 @@ function loggedSlots(
     return { words, broken, ...logs.applyEvent(server, event) };
   });
   return {
-    title,
+    title: 'Paxos trace',
     names: servers.map((it) => loggedName(it, names)),
     words: PAXOS_WORDS,
     steps: [{ words: 'Before', learned: [] }, ...later],

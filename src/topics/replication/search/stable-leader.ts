@@ -1,4 +1,4 @@
-import { scaleProgress, type Work } from '../../../support/work.js';
+import type { Work } from '../../../support/work.js';
 import type { Instance } from '../protocol/instance.js';
 import { lastSlot, type Server } from '../protocol/server.js';
 import type { Action } from '../protocol/step.js';
@@ -64,10 +64,10 @@ function* outcomeOf(
   stuck: number | undefined,
 ): Work<Liveness['outcome']> {
   if (stuck !== undefined) return { kind: 'stuck', actions: graph.runTo(stuck).actions };
-  const { size } = graph;
+
   const inside = (state: number) => isStable[state] === 1;
   const after = (state: number) => graph.deliveries(state);
-  const cyclic = yield* scaleProgress(onCycle({ size, inside, after }), size, size);
+  const cyclic = yield* onCycle({ size: graph.size, inside, after });
   if (cyclic === undefined) return { kind: 'decides' };
   return { kind: 'cycle', actions: graph.runTo(cyclic).actions };
 }
@@ -87,13 +87,14 @@ interface Digraph {
 
 /**
  * Returns a node that is on a cycle or reachable from one, or undefined if the graph is acyclic.
- * These are the nodes left after repeatedly removing nodes with no incoming edges.
+ * These are the nodes left after repeatedly removing nodes with no incoming edges. Yields the
+ * graph's size.
  */
 export function* onCycle(graph: Digraph): Work<number | undefined> {
   const arriving = yield* inDegrees(graph);
   const free = [...arriving.keys()].filter((node) => arriving[node] === 0);
   for (let taken = 1; free.length > 0; taken++) {
-    if (taken % PROGRESS_INTERVAL === 0) yield 0.5 + (0.5 * taken) / graph.size;
+    if (taken % PROGRESS_INTERVAL === 0) yield graph.size;
     for (const next of targets(graph, free.pop()!)) {
       arriving[next]!--;
       if (arriving[next] === 0) free.push(next);
@@ -107,7 +108,7 @@ export function* onCycle(graph: Digraph): Work<number | undefined> {
 function* inDegrees(graph: Digraph): Work<Int32Array> {
   const arriving = new Int32Array(graph.size);
   for (let node = 0; node < graph.size; node++) {
-    if (node % PROGRESS_INTERVAL === 0) yield (0.5 * node) / graph.size;
+    if (node % PROGRESS_INTERVAL === 0) yield graph.size;
     for (const next of targets(graph, node)) arriving[next]!++;
   }
   return arriving;

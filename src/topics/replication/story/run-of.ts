@@ -1,11 +1,5 @@
-import type { Run } from '../../../model/events/run.js';
 import { RunRecorder } from '../protocol/run-recorder.js';
 import type { Story, StoryOutcome } from './story.js';
-
-/** Converts a played story to a run of events and messages. */
-export function runOf(story: Story, found: Pick<StoryOutcome, 'events'>): Run {
-  return recordStory(story, found).run();
-}
 
 /** Records a story, with one step for its initial state and one per story event. */
 export function recordStory(story: Story, { events }: Pick<StoryOutcome, 'events'>): RunRecorder {

@@ -9,7 +9,7 @@ import { randomSchedule } from '../search/random-schedule.js';
 const PICTURES = Array.from({ length: 10 }, (_, seed) => {
   const cluster = { servers: 3, leaders: 2, slots: 2, fill: 'no-op', broken: undefined } as const;
   const { run } = randomSchedule({ ...EVERY_FAULT, cluster, seed, steps: 40 });
-  return render(runPicture(run, `seed ${seed}`), { format: 'svg' });
+  return render(runPicture(run, { title: `seed ${seed}` }), { format: 'svg' });
 });
 
 test('no two labels in a figure overlap in Chromium', async (context) => {

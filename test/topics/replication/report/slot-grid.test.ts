@@ -105,7 +105,7 @@ describe('the slot tables', () => {
     const rows = [0, 1, 2, 3].map((i) => / a +(.*)\n\n/.exec(textOf(history, i))![1]);
     expect(rows).toEqual(['-', 'x @1*', 'x @1', '-*']);
     expect(changingSteps(history)).toEqual([0, 1, 3]);
-    const frames = slotFrames(slotTables(history, [0, 1, 3]), 400);
+    const frames = slotFrames(slotTables(history, [0, 1, 3]), 400, Infinity);
     expect(new Set(frames.map(({ width, height }) => `${width} ${height}`)).size).toBe(1);
   });
 

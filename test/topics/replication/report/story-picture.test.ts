@@ -10,7 +10,7 @@ import { timedLanes } from '../../../../src/draw/render/lanes.js';
 import { runPicture } from '../../../../src/topics/replication/report/picture.js';
 import { storyAccount } from '../../../../src/topics/replication/report/story-account.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
-import { runOf } from '../../../../src/topics/replication/story/run-of.js';
+import { recordStory } from '../../../../src/topics/replication/story/run-of.js';
 import type { StoryEvent } from '../../../../src/topics/replication/story/story.js';
 import { readRun } from '../../../../src/topics/rollback-recovery/format/read.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';
@@ -55,9 +55,9 @@ slowLaw([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: draws(400) })
   'figures and text diagrams show the events from left to right in the order of the narrative',
   (story, width) => {
     const found = playStory(story);
-    const run = runOf(story, found);
+    const run = recordStory(story, found).run();
     expect(runFault(run)).toBeUndefined();
-    const { diagram } = runPicture(run, 'story').cells[0]!;
+    const { diagram } = runPicture(run, { title: 'story' }).cells[0]!;
     const expected = found.events.flatMap(narrated);
     const inFigure = panelsOf(diagram, METRICS.full, width).flatMap((panel) =>
       read(diagram, panel.diagram, (it) => {
@@ -75,7 +75,7 @@ slowLaw([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: draws(200) })
   'no message is covered by a box',
   (story, width) => {
     const found = playStory(story);
-    const { diagram } = runPicture(runOf(story, found), 'story').cells[0]!;
+    const { diagram } = runPicture(recordStory(story, found).run(), { title: 'story' }).cells[0]!;
     for (const panel of panelsOf(diagram, METRICS.full, width)) {
       const boxes = diagram.rows.flatMap((_, row) => panel.boxesIn(row));
       const points = panel.diagram.arrows.flatMap((it) => {
@@ -117,7 +117,7 @@ test('a message that bends around a box in one row stays clear of a tall box in 
 test('a figure names the messages in words, and says why a new leader keeps a value', async () => {
   const { story, ...found } = await played({ steps: TAKEOVER });
   const { title, caption } = storyAccount(story, found, {});
-  const { cells } = runPicture(runOf(story, found), title);
+  const { cells } = runPicture(recordStory(story, found).run(), { title });
   const boxes = cells[0]!.diagram.marks.filter(({ text }) => text);
   const inOrder = boxes.toSorted((a, b) => a.at.column - b.at.column);
   expect(inOrder.slice(0, 9).map(({ at, text }) => `p${at.row} ${text}`)).toEqual([
@@ -139,5 +139,5 @@ test('a figure names the messages in words, and says why a new leader keeps a va
 
 test('a scripted Multi-Paxos execution is written as JSON that can be read back', async () => {
   const { story, ...found } = await played({ steps: TAKEOVER });
-  expect(await readRun(runToJson(runOf(story, found)))).toMatchObject({ run: {} });
+  expect(await readRun(runToJson(recordStory(story, found).run()))).toMatchObject({ run: {} });
 });

@@ -27,11 +27,7 @@ export function slotFigure(tables: SlotTables, width = 960): Figure {
  * A figure for each table. Nothing moves from one to the next. Tables that exceed `height` will be
  * scaled down, so they get the width at which they shrink least.
  */
-export function slotFrames(
-  tables: SlotTables,
-  width: number,
-  height = Number.POSITIVE_INFINITY,
-): readonly Figure[] {
+export function slotFrames(tables: SlotTables, width: number, height: number): readonly Figure[] {
   const cells = tables.servers.length * tables.columns.length;
   if (cells > MAX_SLIDE_CELLS)
     throw new FigureTooLarge(

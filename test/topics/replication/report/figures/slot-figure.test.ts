@@ -12,7 +12,7 @@ function tables(servers: number) {
 
 test('a table that is too tall for a slide is laid out wider, up to a limit', () => {
   const scale = ([it]: readonly Figure[]) => Math.min(450 / it!.width, 300 / it!.height);
-  const [tall, wide] = [slotFrames(tables(3), 450), slotFrames(tables(3), 450, 300)];
+  const [tall, wide] = [slotFrames(tables(3), 450, Infinity), slotFrames(tables(3), 450, 300)];
   expect(scale(wide)).toBeGreaterThan(1.2 * scale(tall));
   expect(() => slotFrames(tables(26), 450, 300)).toThrow('624 cells');
 });

@@ -67,7 +67,7 @@ test('the table of log entries marks durable ones, and drops those lost in a cra
     ].map((it) => ({ ...it, server: 'a' })),
     { ...ASYNC_HEADER, voters: ['a'] },
   );
-  expect(raftSlots(trace.raft!, trace.verdict, '', {}).steps.slice(-2)).toMatchObject([
+  expect(raftSlots(trace.raft!, trace.verdict, {}).steps.slice(-2)).toMatchObject([
     {
       words: 'Line 4: a persists its log through entry 1',
       standings: ['leads term 1, durable through 1', '', '', ''],

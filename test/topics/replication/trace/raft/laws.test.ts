@@ -83,7 +83,7 @@ law([seed], { numRuns: draws(40) })(
   async (seed) => {
     const events = simulate(seed).slice(0, 40);
     const trace = await recording(events, HEADER);
-    const { steps, names } = raftSlots(trace.raft!, trace.verdict, '', {});
+    const { steps, names } = raftSlots(trace.raft!, trace.verdict, {});
     fc.pre(events.every((it) => !('index' in it) || it.index <= 24));
     const cells = new Map<string, object>();
     for (const [i, event] of events.entries()) {
