@@ -4,7 +4,7 @@ import type { TextLine } from '../../../support/input/lines.js';
 import type { Normalizer, TextGrammar } from '../../../support/input/text-reader.js';
 import { quote } from '../../../support/text/json.js';
 import { mayHaveLookalikes } from '../../../support/text/lookalike.js';
-import { recoveryCode } from '../codes.js';
+import { type RecoveryCode, recoveryCode } from '../codes.js';
 import type { RunFault } from '../run-fault.js';
 import { MAX_EVENTS, MAX_PROCESSES, runTooLarge } from './limits.js';
 import { type LinePrefix, prefixOf } from './process-name.js';
@@ -67,24 +67,15 @@ export class RunGrammar implements TextGrammar<RunResult> {
     const { name } = prefix;
     const process = prefix.number ?? this.#processes.get(name) ?? this.#lines.length;
     const who = prefix.number === undefined ? name : `p${process}`;
+    const reject = (code: RecoveryCode, message: string) =>
+      invalid(recoveryCode(code), at, message);
     if (process >= MAX_PROCESSES)
-      return invalid(
-        recoveryCode('run.processes'),
-        at,
-        `${who}: a run has at most ${MAX_PROCESSES} processes`,
-      );
-    if (this.#lines[process] !== undefined)
-      return invalid(
-        recoveryCode('run.process-twice'),
-        at,
-        `${who} is already defined on line ${this.#lines[process].line}`,
-      );
+      return reject('run.processes', `${who}: a run has at most ${MAX_PROCESSES} processes`);
+    const earlier = this.#lines[process];
+    if (earlier)
+      return reject('run.process-twice', `${who} is already defined on line ${earlier.line}`);
     if (this.#processes.has(name))
-      return invalid(
-        recoveryCode('run.name-twice'),
-        at,
-        `another process is already named ${quote(name)}`,
-      );
+      return reject('run.name-twice', `another process is already named ${quote(name)}`);
     this.#processes.set(name, process);
     this.#names[process] = name;
     this.#lines[process] = { text, line, start: prefix.length };

@@ -37,13 +37,7 @@ export function chooseReading(
       return reject("cannot tell which word is an event's host");
     return readingWith(logText, span, layout, runOf);
   };
-  const reject = (message: string): Invalid =>
-    invalid(
-      recoveryCode('log.layout'),
-      positionIn(logText, span.start),
-      message,
-      'specify the event format',
-    );
+  const reject = (message: string): Invalid => layoutError(logText, span.start, message);
   const withSuggestion = (error: Invalid): Rejection => {
     const suggestion = suggestParser(sample);
     return suggestion ? { ...error, suggestion } : error;
@@ -112,11 +106,16 @@ function sideQuestion(logText: string, above: LogReading, below: LogReading): Re
     'the log has two readings, which put a checkpoint or a crash in different places: this ' +
     `clock belongs to ${quote(text)} above it, or to ` +
     `${quote(inLogOrder(below.entries)[0]!.text)} below it`;
-  const at = positionIn(logText, start);
+
   return {
-    ...invalid(recoveryCode('log.layout'), at, message, 'specify the event format'),
+    ...layoutError(logText, start, message),
     parsers: { above: above.layout.pattern!, below: below.layout.pattern! },
   };
+}
+
+function layoutError(logText: string, offset: number, message: string): Invalid {
+  const at = positionIn(logText, offset);
+  return invalid(recoveryCode('log.layout'), at, message, 'specify the event format');
 }
 
 /** All events of a log, in the order of their lines. */
