@@ -1,16 +1,8 @@
-import { type SparseRows, sparseRows } from '../../support/collections/sparse-rows.js';
+import type { SparseRows } from '../../support/collections/sparse-rows.js';
 
 /** A directed graph on nodes 0 … nodes − 1: the row of a node lists its successors. */
 export interface Graph extends SparseRows {
   readonly nodes: number;
-}
-
-/** Builds a graph from the edges that `emit` lists. `emit` is called twice, first to count them. */
-export function buildGraph(
-  nodes: number,
-  emit: (edge: (from: number, to: number) => void) => void,
-): Graph {
-  return { nodes, ...sparseRows(nodes, emit) };
 }
 
 /**

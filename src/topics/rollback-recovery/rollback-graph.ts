@@ -1,4 +1,5 @@
-import { buildGraph, type Graph } from './graph.js';
+import { sparseRows } from '../../support/collections/sparse-rows.js';
+import type { Graph } from './graph.js';
 import { type CheckpointPattern, delivered, intervals } from './pattern.js';
 
 /**
@@ -23,7 +24,8 @@ export function rollbackGraph(pattern: CheckpointPattern): RollbackGraph {
   for (const [p, list] of states.entries()) first[p + 1] = first[p]! + list.length - 1;
   const [sent, received] = intervals(pattern);
   const messages = delivered(pattern);
-  const graph = buildGraph(first.at(-1)!, (edge) => {
+  const nodes = first.at(-1)!;
+  const edges = sparseRows(nodes, (edge) => {
     for (const p of states.keys())
       for (let node = first[p]!; node + 1 < first[p + 1]!; node++) edge(node, node + 1);
     for (const m of messages) {
@@ -31,7 +33,7 @@ export function rollbackGraph(pattern: CheckpointPattern): RollbackGraph {
       edge(first[from]! + sent[m]!, first[to]! + received[m]!);
     }
   });
-  return { ...graph, first };
+  return { nodes, ...edges, first };
 }
 
 /** The node of the interval that leads to the present state. */

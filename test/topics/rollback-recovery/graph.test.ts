@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { buildGraph, components } from '../../../src/topics/rollback-recovery/graph.js';
+import { sparseRows } from '../../../src/support/collections/sparse-rows.js';
+import { components } from '../../../src/topics/rollback-recovery/graph.js';
 import { draws, law } from '../../law.js';
 import { markReachable } from './mark-reachable.js';
 
@@ -14,9 +15,10 @@ const aGraph = fc
 law([aGraph], { numRuns: draws(1000) })(
   'strongly connected components are correct and numbered in reverse topological order',
   ({ nodes, edges }) => {
-    const graph = buildGraph(nodes, (edge) => {
+    const rows = sparseRows(nodes, (edge) => {
       for (const [from, to] of edges) edge(from!, to!);
     });
+    const graph = { nodes, ...rows };
     const component = components(graph);
     const reached = Array.from({ length: nodes }, (_, node) => {
       const marked = new Uint8Array(nodes);

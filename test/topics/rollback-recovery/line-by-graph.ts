@@ -1,5 +1,6 @@
+import { sparseRows } from '../../../src/support/collections/sparse-rows.js';
 import { type Cut, presentCut } from '../../../src/topics/rollback-recovery/cut.js';
-import { buildGraph, type Graph } from '../../../src/topics/rollback-recovery/graph.js';
+import type { Graph } from '../../../src/topics/rollback-recovery/graph.js';
 import {
   type CheckpointPattern,
   delivered,
@@ -76,7 +77,8 @@ function checkpointGraph(pattern: CheckpointPattern): Graph & NodeNumbers {
   const first = new Int32Array(states.length + 1);
   for (const [p, list] of states.entries()) first[p + 1] = first[p]! + list.length;
   const [sent, received] = intervals(pattern);
-  const graph = buildGraph(first.at(-1)!, (edge) => {
+  const nodes = first.at(-1)!;
+  const edges = sparseRows(nodes, (edge) => {
     for (const p of states.keys())
       for (let node = first[p]!; node + 1 < first[p + 1]!; node++) edge(node, node + 1);
     for (const m of delivered(pattern)) {
@@ -84,5 +86,5 @@ function checkpointGraph(pattern: CheckpointPattern): Graph & NodeNumbers {
       edge(first[from]! + sent[m]!, first[to]! + received[m]! + 1);
     }
   });
-  return { ...graph, first };
+  return { nodes, ...edges, first };
 }

@@ -11,7 +11,7 @@ import { REPORTER } from '../../../commands/options/specs/reporter.js';
 import type { Run } from '../../../model/events/run.js';
 import { quote } from '../../../support/text/json.js';
 import { type Checkpoint, patternOf } from '../pattern.js';
-import { cutAnswer, cutVerdict, zigzagAnswer } from '../report/consistency.js';
+import { cutAnswer, cutThrough, zigzagAnswer } from '../report/consistency.js';
 import { findZigzagPaths } from '../zigzag.js';
 import { checkpointNamed } from './names.js';
 import { logsAndCheckpoints, readRunFiles, runFileCommand } from './run-file.js';
@@ -58,7 +58,7 @@ export const declareCut: Declare = (recover, context, toAction) => {
           assertOnePerProcess(through, checkpoints);
           const other = named.otherOrder?.();
           const [own, otherwise] = [named.run, other].map(
-            (run) => run && cutVerdict({ ...named, run }, through),
+            (run) => run && cutThrough({ ...named, run }, through).verdict,
           );
           const answer = cutAnswer(named.source, named, through);
           return withOrder(

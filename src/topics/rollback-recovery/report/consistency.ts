@@ -50,11 +50,8 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
   };
 }
 
-export function cutVerdict(named: NamedRun, through: readonly Checkpoint[]): string {
-  return cutThrough(named, through).verdict;
-}
-
-function cutThrough({ run, hasUnknownMessages }: NamedRun, through: readonly Checkpoint[]) {
+/** The cut through these checkpoints and the current state of every other process. */
+export function cutThrough({ run, hasUnknownMessages }: NamedRun, through: readonly Checkpoint[]) {
   const pattern = patternOf(run);
   // Without logged messages, state number x of a process is its checkpoint x.
   const cut = [...presentCut(pattern)];

@@ -1,6 +1,6 @@
 import { describe } from '../../../draw/model/describe.js';
-import { type Diagram, diagram } from '../../../draw/model/diagram.js';
-import { type Picture, type PictureCell, picture } from '../../../draw/model/picture.js';
+import { diagram } from '../../../draw/model/diagram.js';
+import { type Picture, picture } from '../../../draw/model/picture.js';
 import type { NamedRun } from '../../../model/events/named-run.js';
 import type { Event, Run } from '../../../model/events/run.js';
 import { type CheckpointPattern, patternOf } from '../pattern.js';
@@ -10,7 +10,7 @@ import { labelRemarks, messageLabel } from './message-names.js';
 import { cascadeDiagram } from './rollback-diagram.js';
 import { withNames } from './row-names.js';
 import { recoveryStages } from './stages.js';
-import { stepCells } from './step-cells.js';
+import { cell, stepCells } from './step-cells.js';
 import { untangledCascade } from './untangled-rollback.js';
 
 /** Limits beyond which a text diagram is too large to be useful. */
@@ -35,7 +35,7 @@ export function recoveryPicture(
   const run = labelledRun(subject, recovery.pattern);
   const cells = steps
     ? stepCells(subject, recovery, run)
-    : [unnamedCell(cascade(run, recoveryStages(subject, recovery)))];
+    : [cell(cascade(run, recoveryStages(subject, recovery)))];
   return namedPicture(subject, recovery.pattern, recoveryTitle(subject, recovery), cells);
 }
 
@@ -76,12 +76,8 @@ export function recoverySlides(subject: NamedRun, recovery: Recovery, steps: boo
 /** Draws the run with its crashes, and nothing that depends on the recovery line. */
 export function questionFigure(subject: NamedRun): Picture {
   const pattern = patternOf(subject.run);
-  const cell = unnamedCell({ ...diagram(labelledRun(subject, pattern)), rollbacks: [] });
-  return asFigure(namedPicture(subject, pattern, 'Where is the recovery line?', [cell]));
-}
-
-function unnamedCell(drawn: Diagram): PictureCell {
-  return { diagram: drawn, name: undefined, relation: undefined };
+  const question = cell({ ...diagram(labelledRun(subject, pattern)), rollbacks: [] });
+  return asFigure(namedPicture(subject, pattern, 'Where is the recovery line?', [question]));
 }
 
 function namedPicture(
@@ -94,16 +90,16 @@ function namedPicture(
   const events = describe(run, { names: { processes: names } });
   // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
   const own = names.map((name, p) => (name === `p${p}` ? undefined : name));
-  const named = cells.map((cell) => ({ ...cell, diagram: withNames(cell.diagram, own) }));
+  const named = cells.map((it) => ({ ...it, diagram: withNames(it.diagram, own) }));
   const remarks = labelRemarks(subject, pattern);
   return picture(title, `${title}. ${events}`, named, undefined, { remarks });
 }
 
 /** A figure has no report around it, so it shows its title and says where a diagram continues. */
 function asFigure(drawn: Picture): Picture {
-  const cells = drawn.cells.map((cell) => ({
-    ...cell,
-    diagram: { ...cell.diagram, marksContinuation: true },
+  const cells = drawn.cells.map((it) => ({
+    ...it,
+    diagram: { ...it.diagram, marksContinuation: true },
   }));
   return { ...drawn, cells, showsTitle: true };
 }

@@ -51,6 +51,6 @@ function inTransitText(subject: NamedRun, { pattern, line }: Recovery): string {
   return ` In transit across it: ${messageList(subject, pattern, inTransit)}.`;
 }
 
-function cell(drawn: Diagram, name: string): PictureCell {
+export function cell(drawn: Diagram, name?: string): PictureCell {
   return { diagram: drawn, name, relation: undefined };
 }

@@ -7,7 +7,6 @@ import { checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
 import { type Entry, type Hosts, withRepeatedClocks } from './entries.js';
 import { type Layout, type LogText, positionIn, type Span } from './layout.js';
 import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
-import { unidentifiedReceipts } from './unidentified.js';
 
 /* The notes that tell a user how a vector-clock log was interpreted. */
 
@@ -130,11 +129,9 @@ function linesIn(logText: string, { start, end }: Span): readonly Span[] {
 
 /** Notes on the receipts whose messages the clocks do not show. */
 export function unidentifiedNotes(
-  hosts: Hosts,
-  messages: LogMessages,
+  found: readonly Entry[],
   { text, inFile }: LogText,
 ): readonly string[] {
-  const found = unidentifiedReceipts(hosts, messages);
   if (found.length === 0) return [];
   const { line } = inFile(positionIn(text, found[0]!.start));
   const more = found.length > 1 ? ` and ${count(found.length - 1, 'similar event')}` : '';

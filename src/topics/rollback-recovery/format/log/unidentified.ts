@@ -9,13 +9,12 @@ import type { LogMessages } from './messages.js';
 const RECEIPT = /\b(?:receiv|recv|rcv|deliver)/i;
 const SEND = /\b(?:send(?:s|ing)?|sent|broadcast\w*)\b(?! (?:by|from)\b)/i;
 
-/** Whether some event seems to send or receive a message that the clocks do not show. */
-export function hasUnidentifiedMessages(hosts: Hosts, messages: LogMessages): boolean {
+/** Whether some event seems to send a message that the clocks do not show. */
+export function hasUnidentifiedSends(hosts: Hosts, messages: LogMessages): boolean {
   const isUnidentifiedSend = (entry: Entry): boolean =>
     !messages.sent.has(entry) && SEND.test(entry.text);
-  return (
-    [...hosts.values()].some((entries) => withRepeatedClocks(entries).some(isUnidentifiedSend)) ||
-    unidentifiedReceipts(hosts, messages).length > 0
+  return [...hosts.values()].some((entries) =>
+    withRepeatedClocks(entries).some(isUnidentifiedSend),
   );
 }
 

@@ -1,3 +1,4 @@
+import type { Path } from '../../../../kernel/model/model.js';
 import { firstFound } from '../../../../support/collections/first-found.js';
 import { bytesOf, GrowingBuffer, readableText } from '../../../../support/input/bytes.js';
 import {
@@ -259,8 +260,6 @@ function asJson(text: Uint8Array): Uint8Array {
   const isPrintedByNode = first !== 0x22 && /\straceId: '/.test(readableText(text));
   return isPrintedByNode ? bytesOf(printedAsJson(readableText(text))) : text;
 }
-
-type Path = readonly (string | number)[];
 
 /** If the text is unavailable, a value is located only by its JSON pointer. */
 function positionIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
