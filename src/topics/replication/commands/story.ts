@@ -2,7 +2,10 @@ import { CommandError, usageError } from '../../../commands/framework/command-er
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
-import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
+import type {
+  OptionTable,
+  ParsedOptions,
+} from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { type InputFile, openFor, sourceName } from '../../../commands/framework/input/input.js';
 import { namingOf } from '../../../commands/options/figure-names.js';
@@ -16,7 +19,6 @@ import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { replicationCode } from '../codes.js';
 import { lastSlot } from '../protocol/server.js';
 import { storyFinding } from '../report/findings.js';
-import type { MessagesChoice } from '../report/picture.js';
 import { changingSteps } from '../report/slot-grid.js';
 import { storyData, storyText } from '../report/story.js';
 import { storyAccount } from '../report/story-account.js';
@@ -108,13 +110,7 @@ export const declareStory: Declare = (replicate, context, toAction) => {
     );
 };
 
-interface StoryOptions extends OutputForm, MessagesChoice {
-  readonly format?: (typeof FORMATS)[number];
-  readonly output: string;
-  readonly steps?: boolean | undefined;
-  readonly outcomes?: boolean | undefined;
-  readonly slots?: boolean | undefined;
-}
+type StoryOptions = ParsedOptions<typeof OPTIONS> & OutputForm;
 
 function rejectTextOptions(options: StoryOptions): void {
   const { steps, outcomes, slots, reporter } = options;

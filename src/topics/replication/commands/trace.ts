@@ -2,7 +2,11 @@ import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
-import { InvalidValue, type OptionTable } from '../../../commands/framework/declare/option-spec.js';
+import {
+  InvalidValue,
+  type OptionTable,
+  type ParsedOptions,
+} from '../../../commands/framework/declare/option-spec.js';
 import {
   DIAGNOSTICS,
   type ResultOf,
@@ -20,7 +24,6 @@ import { FIGURE_FORMATS } from '../../../draw/output/formats.js';
 import { type Answer, withWarnings } from '../../../report/answer.js';
 import { toInvalid } from '../../../support/input/diagnostic.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
-import type { MessagesChoice } from '../report/picture.js';
 import { changingSteps } from '../report/slot-grid.js';
 import { loggedName, traceEventText } from '../report/text.js';
 import { traceAnswer, traceWarnings } from '../report/trace-answer.js';
@@ -101,12 +104,7 @@ export const declareTrace: Declare = (replicate, context, toAction) => {
     .action(toAction(RESULT, (paths, options) => checkTraceFiles(context, paths, options)));
 };
 
-interface TraceOptions extends OutputForm, MessagesChoice {
-  readonly header?: string | undefined;
-  readonly parser?: readonly string[] | undefined;
-  readonly excerpt?: true | undefined;
-  readonly slots?: boolean | undefined;
-}
+type TraceOptions = Partial<ParsedOptions<typeof OPTIONS>> & OutputForm;
 
 async function checkTraceFiles(
   context: Context,

@@ -2,7 +2,10 @@ import { usageError } from '../../../commands/framework/command-error.js';
 import type { Declare, OutputForm } from '../../../commands/framework/declare/declaration.js';
 import { type HelpExample, withExamples } from '../../../commands/framework/declare/examples.js';
 import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
-import type { OptionTable } from '../../../commands/framework/declare/option-spec.js';
+import type {
+  OptionTable,
+  ParsedOptions,
+} from '../../../commands/framework/declare/option-spec.js';
 import { reportFields } from '../../../commands/framework/declare/result.js';
 import { assertDrawable } from '../../../commands/framework/output/figure-limits.js';
 import { namingOf } from '../../../commands/options/figure-names.js';
@@ -146,11 +149,7 @@ export const declareLine: Declare = (recoverCommand, context, toAction) => {
     );
 };
 
-interface LineOptions extends OutputForm {
-  readonly format?: (typeof FORMATS)[number];
-  readonly output: string;
-  readonly steps?: boolean | undefined;
-}
+type LineOptions = ParsedOptions<typeof OPTIONS> & OutputForm;
 
 function lineAnswer(findings: Findings, source: string, options: LineOptions): Answer {
   const { subject, recovery } = findings;

@@ -1,4 +1,8 @@
-import { InvalidValue, type OptionTable } from '../../../commands/framework/declare/option-spec.js';
+import {
+  InvalidValue,
+  type OptionTable,
+  type ParsedOptions,
+} from '../../../commands/framework/declare/option-spec.js';
 import { ONLY_FOR_FILES } from '../../../commands/framework/declare/subjects.js';
 import type { LogOptions } from '../format/log/read-log.js';
 
@@ -21,17 +25,8 @@ function eventExpression(text: string): RegExp {
   return regularExpression(text);
 }
 
-/** Options for reading a vector-clock log. Commander does not accept an interface here. */
-export type LogFileOptions = {
-  readonly log?: boolean | undefined;
-  readonly parser?: RegExp | undefined;
-  readonly separator?: RegExp | undefined;
-  readonly execution?: string | undefined;
-  readonly checkpointEvent?: RegExp | undefined;
-  readonly crashEvent?: RegExp | undefined;
-  readonly sendFirst?: boolean | undefined;
-  readonly incomplete?: boolean | undefined;
-};
+/** Options for reading a vector-clock log. */
+export type LogFileOptions = ParsedOptions<typeof LOG_OPTIONS>;
 
 export const LOG_OPTIONS = {
   log: {
