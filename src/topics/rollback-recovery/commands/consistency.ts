@@ -14,7 +14,7 @@ import { type Checkpoint, patternOf } from '../pattern.js';
 import { cutAnswer, cutThrough, zigzagAnswer } from '../report/consistency.js';
 import { findZigzagPaths } from '../zigzag.js';
 import { checkpointNamed } from './names.js';
-import { logsAndCheckpoints, readRunFiles, runFileCommand } from './run-file.js';
+import { logsAndCheckpoints, readRunFiles, runFileCommand, SAMPLE_RUN } from './run-file.js';
 import { withOrder } from './send-order.js';
 
 const FORMATS = ['text', 'json'] as const;
@@ -23,10 +23,7 @@ const CUT_HELP = `
 Exit codes: 0 if the cut is consistent, 1 if not, 2 for invalid input or usage.`;
 
 const CUT_EXAMPLES: readonly HelpExample[] = [
-  [
-    'Create a sample run',
-    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
-  ],
+  SAMPLE_RUN,
   ['Check the cut through two checkpoints', 'recover cut demo.run p0.1 p1.1'],
 ];
 
@@ -90,10 +87,7 @@ const ZIGZAG_HELP = `
 Exit codes: 0 if there is no such path, 1 if there is one, 2 for invalid input or usage.`;
 
 const ZIGZAG_EXAMPLES: readonly HelpExample[] = [
-  [
-    'Create a sample run',
-    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
-  ],
+  SAMPLE_RUN,
   ['Check whether a checkpoint is useless', 'recover zigzag demo.run p0.1 --limit 3'],
 ];
 

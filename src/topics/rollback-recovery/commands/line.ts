@@ -38,7 +38,7 @@ import { shownNames } from '../report/row-names.js';
 import { LOG_OPTIONS } from './log-options.js';
 import { type LoggedMessages, loggedMessages } from './logged-messages.js';
 import { crashedRun } from './names.js';
-import { RUN_FILE, readRunFiles } from './run-file.js';
+import { RUN_FILE, readRunFiles, SAMPLE_RUN } from './run-file.js';
 import { withOrder } from './send-order.js';
 
 const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
@@ -48,10 +48,7 @@ Exit codes: 0 if there is no domino effect, 1 if there is one, 2 for invalid inp
 Writing a diagram, a graph or a run exits with 0 either way.`;
 
 const EXAMPLES: readonly HelpExample[] = [
-  [
-    'Create a sample run',
-    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
-  ],
+  SAMPLE_RUN,
   ['Find the recovery line if p0 crashes', 'recover line demo.run --crash p0'],
   ['Treat two messages as logged', 'recover line demo.run --crash p0 --logged m3,m5'],
 ];

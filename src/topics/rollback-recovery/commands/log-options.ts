@@ -28,64 +28,58 @@ function eventExpression(text: string): RegExp {
 /** Options for reading a vector-clock log. */
 export type LogFileOptions = ParsedOptions<typeof LOG_OPTIONS>;
 
+const LOG_OPTION = { group: 'log', ...ONLY_FOR_FILES } as const;
+
 export const LOG_OPTIONS = {
   log: {
     flags: '--log',
     description: 'read the file as a vector-clock log (ShiViz, GoVector and others)',
-    group: 'log',
+    ...LOG_OPTION,
     common: ['line', 'cut', 'zigzag'],
-    ...ONLY_FOR_FILES,
   },
   parser: {
     flags: '--parser <regex>',
     description:
       "pattern for a log event, with the groups event, host and clock (default: the log's first " +
       'line, or the best-matching known layout)',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
     parse: eventExpression,
   },
   separator: {
     flags: '--separator <regex>',
     description:
       'pattern for the line between two executions in a log; the group trace names the next one',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
     parse: regularExpression,
   },
   execution: {
     flags: '--execution <name>',
     description: 'execution to read from the log, by name or number (from 1)',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
   },
   checkpointEvent: {
     flags: '--checkpoint-event <regex>',
     description: 'pattern for checkpoint events (default: plain texts like "checkpoint saved")',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
     parse: regularExpression,
   },
   crashEvent: {
     flags: '--crash-event <regex>',
     description: 'pattern for crash events in a log (default: none)',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
     parse: regularExpression,
   },
   sendFirst: {
     flags: '--send-first',
     description:
       'if a log event both sends and checkpoints, put the send first (default: checkpoint first)',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
   },
   incomplete: {
     flags: '--incomplete',
     description:
       'allow missing log events; messages from hosts with no events are treated as external',
-    group: 'log',
-    ...ONLY_FOR_FILES,
+    ...LOG_OPTION,
   },
 } as const satisfies OptionTable;
 

@@ -1,5 +1,6 @@
 import type { Command } from '@commander-js/extra-typings';
 import { CommandError, usageError } from '../../../commands/framework/command-error.js';
+import type { HelpExample } from '../../../commands/framework/declare/examples.js';
 import { pathArgument, withTable } from '../../../commands/framework/declare/option.js';
 import type { Context } from '../../../commands/framework/host/context.js';
 import { exists } from '../../../commands/framework/host/files.js';
@@ -27,6 +28,11 @@ export function runFileCommand(recover: Command, name: string) {
 export const RUN_FILE =
   'a run as text ("p0: [] a! b? x") or JSON, or with --log one log for each host; - for ' +
   'standard input';
+
+export const SAMPLE_RUN: HelpExample = [
+  'Create a sample run',
+  'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
+];
 
 /** Separates further logs from the checkpoints that follow them on a command line. */
 export async function logsAndCheckpoints(
