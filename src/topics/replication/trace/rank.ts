@@ -36,6 +36,10 @@ export function canonicalName(name: Rank['name']): Rank['name'] {
   return DIGITS.test(name) && !isLarge(name) ? Number(name) : name;
 }
 
+export function isSameRank(a: Rank['name'], b: Rank['name']): boolean {
+  return canonicalName(a) === canonicalName(b);
+}
+
 const DIGITS = /^\d+$/;
 
 function isLarge(round: string | number): boolean {

@@ -1,11 +1,10 @@
 import {
-  type BallotName,
   type ChosenEvent,
   type ProposeEvent,
   sameTraceValue,
   type WrittenEvent,
 } from '../event.js';
-import { canonicalName } from '../rank.js';
+import { isSameRank } from '../rank.js';
 import type { Blocked } from '../root-cause.js';
 import { slotsAbove } from './coverage.js';
 
@@ -19,7 +18,7 @@ export function paxosAwaits({ event }: Blocked<WrittenEvent>, cause: WrittenEven
       return isPromiseFor(event, cause);
     case 'accept':
       return cause.event === 'propose'
-        ? cause.slot === event.slot && isSameBallot(cause.ballot, event.ballot)
+        ? cause.slot === event.slot && isSameRank(cause.ballot, event.ballot)
         : isPromiseFor(event, cause);
     case 'chosen':
     case 'execute':
@@ -35,7 +34,7 @@ function isPromiseFor(
   { slot, ballot }: Pick<ProposeEvent, 'slot' | 'ballot'>,
   event: WrittenEvent,
 ): boolean {
-  if (event.event !== 'promise' || !isSameBallot(event.ballot, ballot)) return false;
+  if (event.event !== 'promise' || !isSameRank(event.ballot, ballot)) return false;
   const { slots, from } = slotsAbove(event, slot - 1);
   return from <= slot || slots.includes(slot);
 }
@@ -48,10 +47,6 @@ function isVoteFor({ slot, value, ballot }: Claim, event: WrittenEvent): boolean
     event.event === 'accept' &&
     event.slot === slot &&
     (event.value === undefined || sameTraceValue(event.value, value)) &&
-    (ballot === undefined || isSameBallot(event.ballot, ballot))
+    (ballot === undefined || isSameRank(event.ballot, ballot))
   );
-}
-
-function isSameBallot(a: BallotName, b: BallotName): boolean {
-  return canonicalName(a) === canonicalName(b);
 }

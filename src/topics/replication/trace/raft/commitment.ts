@@ -79,12 +79,14 @@ function mismatchFault(
   const own = log.at(index);
   const other = own && committed.at(index);
   if (own === undefined || other === undefined) return undefined;
-  const later = own === log ? '' : `entry ${log.index}, which follows `;
-  const message =
-    `${server.name} ${verb} ${later}its ${showEntry(own)}, but the one from term ` +
-    `${other.term.name} ` +
-    `was committed ${inLine(other.committedIn)}`;
-  return fault('trace.commit-differs', ['index'], message);
+  const later = own === log ? '' : ` entry ${log.index}, which follows`;
+  return otherCommitFault(`${server.name} ${verb}${later}`, own, other);
+}
+
+/** @param claim what a server does with its `own` entry, although `other` is committed there */
+export function otherCommitFault(claim: string, own: RaftEntry, other: RaftEntry): TraceFault {
+  const why = `the one from term ${other.term.name} was committed ${inLine(other.committedIn)}`;
+  return fault('trace.commit-differs', ['index'], `${claim} its ${showEntry(own)}, but ${why}`);
 }
 
 /** Explains why an entry that the server treats as committed is not committed yet. */

@@ -15,10 +15,14 @@ import { setWithoutMajority } from './voters.js';
  * `termIn` and `logIn` hold the line on which the term or log was set.
  */
 
-/** A server grants its vote. */
+/**
+ * A server grants its vote.
+ * @param logFault checks that the candidate's log is up to date
+ */
 export function checkVote(
   context: RaftContext,
   event: RaftEventOf<'vote'>,
+  logFault = outdatedLog,
 ): TraceFault | undefined {
   const { state, server, line } = context;
   const { candidate } = event;
@@ -28,12 +32,14 @@ export function checkVote(
     votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate');
   // A repeated vote is not checked again, because the voter's log may have become the newer one.
   if (broken || server.votes.has(term)) return broken;
-  const outdated = state.hasEntries
-    ? (misstatesOwnLog(context, event) ?? compareLogs(context, term, event))
-    : compareClaims(context, event);
-  if (outdated) return outdated;
-  server.vote(term, candidate, line);
-  return undefined;
+  const outdated = logFault(context, event);
+  if (!outdated) server.vote(term, candidate, line);
+  return outdated;
+}
+
+function outdatedLog(context: RaftContext, event: RaftEventOf<'vote'>): TraceFault | undefined {
+  if (!context.state.hasEntries) return compareClaims(context, event);
+  return misstatesOwnLog(context, event) ?? compareLogs(context, event);
 }
 
 /** A server becomes leader. It votes for itself, whether or not the trace says so. */
@@ -123,9 +129,9 @@ function misstatesOwnLog(
  */
 function compareLogs(
   { state, server }: RaftContext,
-  term: RaftTerm,
-  { candidate, lastIndex, lastTerm }: RaftEventOf<'vote'>,
+  { term: termName, candidate, lastIndex, lastTerm }: RaftEventOf<'vote'>,
 ): TraceFault | undefined {
+  const term = state.term(termName);
   const { name, log } = server;
   const claimed = logEnd(state, lastIndex, lastTerm);
   if (candidate === name) {

@@ -1,12 +1,19 @@
 import type { RaftEvent, RaftEventOf, TraceHeader } from '../event.js';
 import { fault, type TraceFault } from '../rule.js';
-import { compareClaims, secondLeaderFault, termDecreases, votesTwice } from './election.js';
-import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
+import { otherCommitFault } from './commitment.js';
+import {
+  checkVote,
+  compareClaims,
+  secondLeaderFault,
+  termDecreases,
+  votesTwice,
+} from './election.js';
+import { RaftEntry, type RaftTerm } from './entry.js';
 import { differentCommandFault, orderFault } from './execution.js';
 import { unannounced } from './opt-in.js';
 import { RAFT_RULES } from './rules.js';
 import { type RaftContext, RaftState } from './state.js';
-import { laterEntryFault, otherValueFault, otherVotersFault } from './storage.js';
+import { otherValueFault, otherVotersFault, termOfAppend } from './storage.js';
 import { voterSets } from './voters.js';
 
 /*
@@ -56,7 +63,7 @@ export function checkInExcerpt(context: RaftContext, event: RaftEvent): TraceFau
     case 'recover':
       return recover(context, event);
     case 'vote':
-      return vote(context, event);
+      return checkVote(context, event, outdatedVote);
     case 'lead':
       return lead(context, state.term(event.term));
     case 'append':
@@ -79,18 +86,6 @@ export function checkInExcerpt(context: RaftContext, event: RaftEvent): TraceFau
     case 'reconfigure':
       return undefined;
   }
-}
-
-function vote(context: RaftContext, event: RaftEventOf<'vote'>): TraceFault | undefined {
-  const { state, server, line } = context;
-  const { candidate } = event;
-  const term = state.term(event.term);
-  const broken =
-    termDecreases(server, term, 'votes', 'term') ??
-    votesTwice(server, term, candidate, `votes for ${candidate} in`, 'candidate') ??
-    (server.votes.has(term) ? undefined : outdatedVote(context, event));
-  if (!broken) server.vote(term, candidate, line);
-  return broken;
 }
 
 /** A voter that has an entry of the vote's own term may be repeating a grant from before that. */
@@ -117,17 +112,15 @@ function lead({ state, server, line }: RaftContext, term: RaftTerm): TraceFault 
 
 function append(context: RaftContext, event: RaftEventOf<'append'>): TraceFault | undefined {
   const { state, server, line } = context;
-  const { index, currentTerm, value, voters } = event;
+  const { index, value, voters } = event;
   const entryTerm = state.term(event.term);
-  const lowest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
-  const term = currentTerm === undefined ? lowest : state.term(currentTerm);
+  const term = termOfAppend(context, event);
+  if ('code' in term) return term;
   const held = server.log.loggedAt(index);
   const copy = entryTerm.copies.get(index) ?? new RaftEntry(index, entryTerm, state.root);
   const isNew = held?.term !== entryTerm;
   const isExecuted = state.executedCopies.get(index) === copy;
   const broken =
-    termDecreases(server, term, 'stores an entry', 'currentTerm') ??
-    laterEntryFault(server, entryTerm, term) ??
     otherValueFault(state, copy, event) ??
     (isExecuted ? otherValueFault(state, state.root, event) : undefined) ??
     otherVotersFault(state, copy, event) ??
@@ -176,13 +169,8 @@ function commit({ state, server, line }: RaftContext, index: number): TraceFault
   const own = held.findLast(
     (it) => (state.committedCopies.get(it.index) ?? copyOf(it)) !== copyOf(it),
   );
-  if (own) {
-    const other = state.committedCopies.get(own.index)!;
-    const message =
-      `${server.name} commits its ${showEntry(own)}, but the one from term ${other.term.name} ` +
-      `was committed on line ${other.committedIn}`;
-    return fault('trace.commit-differs', ['index'], message);
-  }
+  if (own)
+    return otherCommitFault(`${server.name} commits`, own, state.committedCopies.get(own.index)!);
   for (const entry of held) {
     entry.committedIn = line;
     copyOf(entry).committedIn ||= line;
@@ -221,10 +209,7 @@ function otherEntryFault({ state, server }: RaftContext, copy: RaftEntry): Trace
   if (differs) return { ...differs, path: ['index'] };
   const other = state.committedCopies.get(index);
   if (other === undefined || other === copy) return undefined;
-  const message =
-    `${server.name} executes its ${showEntry(copy)}, but the one from term ${other.term.name} ` +
-    `was committed on line ${other.committedIn}`;
-  return fault('trace.commit-differs', ['index'], message);
+  return otherCommitFault(`${server.name} executes`, copy, other);
 }
 
 function recover(

@@ -25,13 +25,10 @@ export function checkAppend(context: RaftContext, event: Append): TraceFault | u
   const { state, server, line } = context;
   const { index, currentTerm } = event;
   const entryTerm = state.term(event.term);
-  // If the event omits the server's term, assume the lowest that it can be in.
-  const latest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
-  const term = currentTerm === undefined ? latest : state.term(currentTerm);
+  const term = termOfAppend(context, event);
+  if ('code' in term) return term;
   // The first fault, or else the entry with this index and term, which is created if it is new.
   const entry =
-    termDecreases(server, term, 'stores an entry', 'currentTerm') ??
-    laterEntryFault(server, entryTerm, term) ??
     gapFault(server, index) ??
     state.entry(index, entryTerm) ??
     createEntry(context, event, entryTerm, term);
@@ -67,18 +64,17 @@ export function checkRemove(
   return undefined;
 }
 
-export function laterEntryFault(
-  { name }: RaftServer,
-  entryTerm: RaftTerm,
-  term: RaftTerm,
-): TraceFault | undefined {
-  if (!term.isBelow(entryTerm)) return undefined;
-  const stores = `${name} stores an entry of term ${entryTerm.name}`;
-  return fault(
-    'trace.term-decreased',
-    ['currentTerm'],
-    `${stores}, but is only in term ${term.name}`,
-  );
+/** The term in which a server stores an entry. If the event omits it, that is the lowest possible. */
+export function termOfAppend({ state, server }: RaftContext, event: Append): RaftTerm | TraceFault {
+  const entryTerm = state.term(event.term);
+  const lowest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
+  const term = event.currentTerm === undefined ? lowest : state.term(event.currentTerm);
+  const decreases = termDecreases(server, term, 'stores an entry', 'currentTerm');
+  if (decreases) return decreases;
+  if (!term.isBelow(entryTerm)) return term;
+  const stores = `${server.name} stores an entry of term ${entryTerm.name}`;
+  const message = `${stores}, but is only in term ${term.name}`;
+  return fault('trace.term-decreased', ['currentTerm'], message);
 }
 
 function gapFault({ name, log }: RaftServer, index: number): TraceFault | undefined {
