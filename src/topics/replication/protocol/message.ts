@@ -14,6 +14,11 @@ export interface Vote {
   readonly value: SlotValue;
 }
 
+/** A vote, and the server that has cast it. */
+export interface ServerVote extends Vote {
+  readonly server: number;
+}
+
 /**
  * A message between servers. Messages with equal contents are the same message, and the network may
  * deliver it any number of times.

@@ -5,7 +5,7 @@ import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { breaksRule } from '../protocol/breaks-rule.js';
 import { type Cluster, quorum } from '../protocol/cluster.js';
 import { executedSlotsOf, sameValue, shortValue } from '../protocol/command.js';
-import type { MessageOf, PaxosMessage, Vote } from '../protocol/message.js';
+import type { MessageOf, PaxosMessage, ServerVote } from '../protocol/message.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
 import type { Server } from '../protocol/server.js';
 import { serverOf, type Transition } from '../protocol/step.js';
@@ -30,15 +30,11 @@ export function narrative(story: Story, { events }: StoryOutcome): string {
 type ActionEvent = Extract<StoryEvent, { readonly kind: 'action' }>;
 type Proposing = Extract<PaxosEvent, { readonly kind: 'propose' }>;
 
-interface ReportedVote extends Vote {
-  readonly server: number;
-}
-
 class Narrator {
   readonly #cluster: Cluster;
   #servers: readonly Server[];
   /** The promises that each leader has received: their senders and the votes they reported. */
-  readonly #reports = new Map<number, { readonly by: number[]; readonly votes: ReportedVote[] }>();
+  readonly #reports = new Map<number, { readonly by: number[]; readonly votes: ServerVote[] }>();
   readonly #lines: string[] = [];
   /** Slots that a server has executed since the last line. */
   readonly #executed = new Map<number, number[]>();

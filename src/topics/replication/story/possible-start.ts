@@ -4,7 +4,7 @@ import { list } from '../../../support/text/list.js';
 import type { ReplicationCode } from '../codes.js';
 import { type Ballot, ownerOf } from '../protocol/cluster.js';
 import { sameValue, shortValue } from '../protocol/command.js';
-import type { Vote } from '../protocol/message.js';
+import type { ServerVote } from '../protocol/message.js';
 import { atSlot, type Server } from '../protocol/server.js';
 import { type Acceptor, haveHistory } from './vote-history.js';
 
@@ -87,10 +87,6 @@ function whyImpossible(start: Start): ImpossibleStart | undefined {
     firstFound(start.chosen, (it) => notChosen(start, it)) ??
     firstFound([...slots], (slot) => withoutHistory(start, slot))
   );
-}
-
-interface ServerVote extends Vote {
-  readonly server: number;
 }
 
 function votesAt(servers: readonly Server[], slot: number): readonly ServerVote[] {

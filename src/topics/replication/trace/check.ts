@@ -79,7 +79,7 @@ export async function verdictOf(chunks: TextSource, reader: TraceReader): Promis
   const { silentLogs } = reader.sources;
   const lacksCommands = summary.protocol === 'raft' && !reader.hasCommands;
   const { commands } = passedOver;
-  const hasPartialCommands = !lacksCommands && (commands.hasCuts || commands.hasBareExecutions);
+  const hasPartialCommands = !lacksCommands && commands.hasAny;
   const aboutCommands = lacksCommands ? [NO_COMMANDS] : commands.executionRemarks;
   return {
     kind: 'accepted',

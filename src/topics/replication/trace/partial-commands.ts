@@ -1,6 +1,7 @@
 import { groupedCount } from '../../../support/text/count.js';
 import { visible } from '../../../support/text/escape.js';
 import { quote, sortedJson } from '../../../support/text/json.js';
+import type { LogRecord } from './line-parser.js';
 import type { CommandCut } from './text-values.js';
 
 /** The number of cut commands that are remembered. Lines about one index are close together. */
@@ -15,12 +16,7 @@ interface CommandEvent {
   readonly value?: unknown;
 }
 
-interface LogLine {
-  readonly line: number;
-  readonly text: string;
-}
-
-type CutLine = LogLine & CommandCut;
+type CutLine = Pick<LogRecord, 'line' | 'text'> & CommandCut;
 
 /** Tracks the commands that were not compared, or only in part, so that no verdict claims more. */
 export class PartialCommands {
@@ -31,24 +27,19 @@ export class PartialCommands {
   #differing: readonly [CutLine, CutLine] | undefined;
   readonly #withoutCommand = { count: 0, first: 0 };
 
-  /** Whether an unquoted command ends at a word that could also be a part of it. */
-  get hasCuts(): boolean {
-    return this.#firstCut !== undefined;
+  /** Whether an unquoted command may have been cut short, or an execution has no command. */
+  get hasAny(): boolean {
+    return this.#firstCut !== undefined || this.#withoutCommand.count > 0;
   }
 
-  /** Whether some server executes an entry without saying which command that is. */
-  get hasBareExecutions(): boolean {
-    return this.#withoutCommand.count > 0;
-  }
-
-  observe(event: CommandEvent, { line }: LogLine): void {
+  observe(event: CommandEvent, { line }: LogRecord): void {
     if (event.event === 'execute' && !('value' in event)) {
       this.#withoutCommand.count++;
       this.#withoutCommand.first ||= line;
     }
   }
 
-  addCut({ index, slot, value }: CommandEvent, { line, text }: LogLine, cut: CommandCut): void {
+  addCut({ index, slot, value }: CommandEvent, { line, text }: LogRecord, cut: CommandCut): void {
     const cutLine = { ...cut, line, text };
     this.#firstCut ??= cutLine;
     if (this.#differing || value === undefined) {

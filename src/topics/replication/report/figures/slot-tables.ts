@@ -49,19 +49,18 @@ const MARKS = { new: 'changed', broken: 'violates a rule' } as const;
 export function slotLegend({ tables, words }: SlotTables): readonly [SlotCell, string][] {
   const rows = tables.flatMap((table) => table.rows);
   const cells = rows.flatMap((row) => row.cells);
+  const hasBrokenRow = rows.some((row) => row.isBroken);
   const legend: [SlotCell, string][] = [];
   for (const kind of ['accepted', 'chosen', 'executed'] as const) {
     const sample = cells.findLast((it) => it.kind === kind);
     if (sample) legend.push([{ kind, tint: sample.tint }, words[kind]]);
   }
   for (const mark of ['new', 'broken'] as const)
-    if (cells.some((it) => it.mark === mark) || (mark === 'broken' && rows.some(isBroken)))
+    if (cells.some((it) => it.mark === mark) || (mark === 'broken' && hasBrokenRow))
       legend.push([{ kind: 'unknown', mark }, MARKS[mark]]);
   if (cells.some((it) => it.ballot)) legend.push([{ kind: 'omitted' }, `@ ${words.ballot}`]);
   return legend;
 }
-
-const isBroken = (row: SlotRow): boolean => row.isBroken;
 
 /** Describes a cell for readers who cannot see it. */
 export function cellText({ kind, value, ballot, mark }: SlotCell, words: SlotWords): string {

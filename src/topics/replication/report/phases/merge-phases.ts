@@ -80,6 +80,9 @@ function momentsOf({ run, acts }: Recording): readonly Moment[] {
 
 type Kind = MergedStep['kind'];
 
+/** What the parts of one step have in common. */
+type StepKey = Pick<MergedStep, 'server' | 'kind' | 'ballot'>;
+
 /** The steps that no other step is merged across. */
 const BARRIERS: readonly Kind[] = ['prepare', 'skip', 'crash', 'recover', 'resend'];
 
@@ -135,7 +138,7 @@ class Merger {
     const latestInBallot = (kind: Kind): MergedStep | undefined =>
       this.#lanes[server]!.findLast((it) => it.kind === kind && it.ballot === ballot);
     const step = (kind: Kind, earlier: readonly number[] = []): MergedStep =>
-      this.#step(server, kind, ballot, [...earlier, ...received]);
+      this.#step({ server, kind, ballot }, [...earlier, ...received]);
     switch (event.event) {
       case 'prepare':
       case 'skip':
@@ -168,17 +171,18 @@ class Merger {
     const campaign = this.#lanes[server]!.findLast(
       ({ kind }) => kind === 'prepare' || kind === 'skip',
     );
-    return this.#step(server, 'resend', campaign?.ballot, []);
+    return this.#step({ server, kind: 'resend', ballot: campaign?.ballot }, []);
   }
 
   /** Records messages that cause no event. A vote beyond the quorum joins the others. */
   #arrive(server: number, received: readonly number[]): void {
     const { kind } = this.#topics[received[0]!]!;
     const ballot = this.#ballotOf(received[0]);
-    const chosen = kind === 'accepted' && this.#joinableStep(server, 'chosen', ballot, received);
+    const chosen =
+      kind === 'accepted' && this.#joinableStep({ server, kind: 'chosen', ballot }, received);
     const isRequest = kind === 'prepare' || kind === 'accept';
     if (chosen) chosen.received.push(...received);
-    else this.#step(server, isRequest ? 'ignore' : 'arrival', ballot, received);
+    else this.#step({ server, kind: isRequest ? 'ignore' : 'arrival', ballot }, received);
   }
 
   /**
@@ -205,24 +209,15 @@ class Merger {
   }
 
   /** Adds messages to the matching step, which is new unless an earlier one can take them. */
-  #step(
-    server: number,
-    kind: Kind,
-    ballot: string | undefined,
-    received: readonly number[],
-  ): MergedStep {
-    const step =
-      this.#joinableStep(server, kind, ballot, received) ??
-      this.#begin(server, kind, ballot, received);
+  #step(key: StepKey, received: readonly number[]): MergedStep {
+    const step = this.#joinableStep(key, received) ?? this.#begin(key, received);
     step.received.push(...received);
     return step;
   }
 
   /** An existing step that these messages can join, because they are all sent to its left. */
   #joinableStep(
-    server: number,
-    kind: Kind,
-    ballot: string | undefined,
+    { server, kind, ballot }: StepKey,
     received: readonly number[],
   ): MergedStep | undefined {
     const step = this.#open[server]!.get(kind);
@@ -232,12 +227,7 @@ class Merger {
     return this.#earliestColumn(received) <= step.column ? step : undefined;
   }
 
-  #begin(
-    server: number,
-    kind: Kind,
-    ballot: string | undefined,
-    received: readonly number[],
-  ): MergedStep {
+  #begin({ server, kind, ballot }: StepKey, received: readonly number[]): MergedStep {
     const [lane, open] = [this.#lanes[server]!, this.#open[server]!];
     const column = Math.max(
       this.#column,
