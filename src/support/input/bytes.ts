@@ -2,10 +2,10 @@ const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
-/** Decodes UTF-8. Returns undefined if the bytes are not valid UTF-8. */
-export function textOf(bytes: Uint8Array): string | undefined {
+/** Decodes bytes, by default as UTF-8. Returns undefined if they are not valid. */
+export function textOf(bytes: Uint8Array, decoder = strict): string | undefined {
   try {
-    return strict.decode(bytes);
+    return decoder.decode(bytes);
   } catch {
     return undefined;
   }

@@ -1,6 +1,6 @@
 import { bytesOf, GrowingBuffer, leadingSpaces } from './bytes.js';
 import { type Diagnostic, diagnosticOf, START } from './diagnostic.js';
-import { toUtf8 } from './encoding/encoding.js';
+import { encodingOf, toUtf8 } from './encoding/encoding.js';
 import { LineEndings, MAX_LINE_BYTES, tooLong } from './lines.js';
 import { withoutFence } from './pasted-text.js';
 import { Reading } from './reading.js';
@@ -16,9 +16,7 @@ export type TextSource =
 const BRACE = 0x7b;
 const BACKSLASH = 0x5c;
 
-/** The byte-order marks for UTF-8 and for both byte orders of UTF-16. */
 const UTF8_BOM = Uint8Array.of(0xef, 0xbb, 0xbf);
-const UTF16_BOMS = [Uint8Array.of(0xff, 0xfe), Uint8Array.of(0xfe, 0xff)];
 
 /** Rich text begins with a brace, like JSON. */
 const RICH_TEXT_MARK = bytesOf('{\\rtf');
@@ -131,7 +129,7 @@ function detectInput(
 ): Input | undefined {
   const refused = (fault: Diagnostic): Input =>
     new Input(undefined, false, fault, start, rest, reading);
-  if (UTF16_BOMS.some((mark) => beginsWith(start, mark))) return refused(UTF16);
+  if (encodingOf(start) !== 'utf-8') return refused(UTF16);
   if (beginsWith(start, RICH_TEXT_MARK)) return refused(RICH_TEXT);
   const head = beginsWith(start, UTF8_BOM) ? start.subarray(UTF8_BOM.length) : start;
   const first = leadingSpaces(head);

@@ -35,6 +35,15 @@ export interface Checkpoint {
   readonly checkpoint: number;
 }
 
+/** The event that takes a checkpoint. An initial state has none. */
+export function checkpointEvent(run: Run, at: Checkpoint): EventPosition | undefined {
+  if (at.checkpoint === 0) return undefined;
+  let seen = 0;
+  const log = run.events[at.process]!;
+  const index = log.findIndex(({ kind }) => kind === 'checkpoint' && ++seen === at.checkpoint);
+  return index < 0 ? undefined : { process: at.process, index };
+}
+
 /** An event of a log that receives a message which the clocks do not identify. */
 export interface UnknownReceipt extends EventPosition {
   readonly isLogged: boolean;

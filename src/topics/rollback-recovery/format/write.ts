@@ -1,4 +1,5 @@
 import type { Event, Message, Run } from '../../../model/events/run.js';
+import { groupBy } from '../../../support/collections/groups.js';
 import { firstLine } from '../../../support/input/format.js';
 import { NAME } from './token.js';
 
@@ -28,13 +29,13 @@ function prefixOf(process: number, name = ''): string {
 }
 
 function namesOf(messages: readonly Message[]): readonly string[] {
-  const counts = new Map<string, number>();
-  for (const message of messages)
-    counts.set(starred(message), (counts.get(starred(message)) ?? 0) + 1);
+  const byName = groupBy(messages, starred);
   const kept = (message: Message) =>
-    message.label !== undefined && NAME.test(message.label) && counts.get(starred(message)) === 1;
+    message.label !== undefined &&
+    NAME.test(message.label) &&
+    byName.get(starred(message))?.length === 1;
   return messages.map((message, m) =>
-    kept(message) ? starred(message) : numbered(message, m, counts),
+    kept(message) ? starred(message) : numbered(message, m, byName),
   );
 }
 
@@ -46,7 +47,7 @@ function starred({ label = '', control }: Message): string {
 function numbered(
   { control }: Message,
   message: number,
-  taken: ReadonlyMap<string, number>,
+  taken: ReadonlyMap<string, unknown>,
 ): string {
   let name = `${control ? '*' : ''}m${message + 1}`;
   while (taken.has(name)) name += "'";

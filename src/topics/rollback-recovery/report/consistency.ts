@@ -5,7 +5,7 @@ import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import { count } from '../../../support/text/count.js';
 import { recoveryCode } from '../codes.js';
 import { consistencyOf, crossing, presentCut } from '../cut.js';
-import { type Checkpoint, type CheckpointPattern, patternOf } from '../pattern.js';
+import { type Checkpoint, type CheckpointPattern, checkpointEvent, patternOf } from '../pattern.js';
 import type { ZigzagPaths } from '../zigzag.js';
 import { messageText, routeText } from './message-names.js';
 import { checkpointText, messageList, shortList, stateText } from './text.js';
@@ -124,12 +124,8 @@ function zigzagText(named: NamedRun, found: ZigzagPaths, style: Style): string {
 function zigzagFinding(source: string, named: NamedRun, found: ZigzagPaths): Finding {
   const words = zigzagText(named, found, PLAIN);
   if (found.paths.length === 0) return { source, verdict: 'no zigzag path', conclusion: words };
-  const { process, checkpoint } = found.from;
-  const checkpoints = named.run.events[process]!.flatMap(({ kind }, index) =>
-    kind === 'checkpoint' ? [index] : [],
-  );
-  const index = checkpoints[checkpoint - 1];
-  const at = index === undefined ? undefined : named.placeOf?.({ process, index });
+  const event = checkpointEvent(named.run, found.from);
+  const at = event && named.placeOf?.(event);
   return {
     source: at?.source ?? source,
     diagnostic: diagnosticOf(recoveryCode('recovery.zigzag'), at, words),

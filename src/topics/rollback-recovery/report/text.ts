@@ -1,7 +1,7 @@
 import { checkpointLabels, type NamedRun, nameOf } from '../../../model/events/named-run.js';
 import { count, plural } from '../../../support/text/count.js';
 import { list } from '../../../support/text/list.js';
-import type { Checkpoint, CheckpointPattern } from '../pattern.js';
+import { type Checkpoint, type CheckpointPattern, checkpointEvent } from '../pattern.js';
 import { dominoSteps, type Recovery, type Rollback, totalLoss } from '../recovery.js';
 import { lineText, messageText, routeText } from './message-names.js';
 
@@ -56,14 +56,8 @@ export function labelOf(
   process: number,
   checkpoint: number,
 ): string {
-  if (timeOf && checkpoint > 0) {
-    let seen = 0;
-    const index = run.events[process]!.findIndex(
-      (it) => it.kind === 'checkpoint' && ++seen === checkpoint,
-    );
-    const event = { process, index };
-    return index < 0 ? '' : ` (${lineText(placeOf!(event))}, time ${timeOf(event)})`;
-  }
+  const event = timeOf && checkpointEvent(run, { process, checkpoint });
+  if (event) return ` (${lineText(placeOf!(event))}, time ${timeOf(event)})`;
   const label = checkpointLabels(run, process)[checkpoint - 1];
   return label === undefined ? '' : ` (${label})`;
 }

@@ -216,8 +216,8 @@ export class SpansReader implements Reader<RunResult> {
     );
   }
 
-  #resultOf(found: RunOfSpans, { failedSpans }: SpanSet): RunResult {
-    const { run, names, events } = found;
+  #resultOf(found: RunOfSpans, { names, failedSpans }: SpanSet): RunResult {
+    const { run, events } = found;
     const notes = [
       ...notesOn(found),
       ...failedSpanNotes(failedSpans.map(({ name }) => name)),
@@ -279,19 +279,12 @@ function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
     : { list: pointerOf(path), index: -1 };
 }
 
-function notesOn({
-  run,
-  names,
-  events,
-  missing,
-  unordered,
-  skipped,
-}: RunOfSpans): readonly string[] {
+function notesOn({ run, events, missing, unordered, skipped }: RunOfSpans): readonly string[] {
   const checkpoints = events.flatMap((log) =>
     log.flatMap(({ text }) => (text === undefined ? [] : [text])),
   );
   return [
-    `read spans from ${count(names.length, 'process')}, with ` +
+    `read spans from ${count(events.length, 'process')}, with ` +
       `${count(run.messages.length, 'message')}`,
     checkpointNote(checkpoints),
     ...(unordered === 0
