@@ -26,7 +26,7 @@ import { slotsByEvent, slotsByStage } from '../report/story-slots.js';
 import { brokenRuleText } from '../report/text.js';
 import { playStory } from '../story/play-story.js';
 import { readStory } from '../story/read-story.js';
-import { recordStory } from '../story/run-of.js';
+import { recordStory } from '../story/record-story.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import { MESSAGES, messageFigure } from './figure.js';
 import { slotsAnswer, TABLE } from './slots.js';

@@ -13,7 +13,7 @@ import { slotsByEvent, storyName } from '../report/story-slots.js';
 import { brokenRuleText, SAFETY_WORDS, violationText } from '../report/text.js';
 import { traceConclusion } from '../report/trace-answer.js';
 import { traceSlots } from '../report/trace-slots.js';
-import { recordStory } from '../story/run-of.js';
+import { recordStory } from '../story/record-story.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import type { RecordedTrace } from '../trace/recorded-trace.js';
 import type { LogSubject } from './log-subject.js';

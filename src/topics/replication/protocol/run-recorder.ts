@@ -185,8 +185,7 @@ export class RunRecorder {
   #noteLeading({ id, leading }: Server, events: readonly PaxosEvent[]): void {
     const ballot = leading?.phase === 2 ? leading.ballot : undefined;
     const isNew = ballot !== undefined && ballot !== this.#leading.get(id);
-    if (isNew && events.length === 0)
-      this.#acts.push({ server: id, time: this.#time, event: { event: 'lead', ballot } });
+    if (isNew && events.length === 0) this.#recordAct(id, { event: 'lead', ballot });
     this.#leading.set(id, ballot);
   }
 

@@ -7,7 +7,7 @@ import { DEFAULT_NAMES } from '../../../support/text/names.js';
 import { executedSlotsOf, type Machine, shortValue } from '../protocol/command.js';
 import type { Server } from '../protocol/server.js';
 import { outcomesOf } from '../story/outcomes.js';
-import { recordStory } from '../story/run-of.js';
+import { recordStory } from '../story/record-story.js';
 import type { Story, StoryOutcome } from '../story/story.js';
 import { type SlotTextOptions, tableText } from './figures/slot-text.js';
 import { narrative } from './narrative.js';

@@ -66,8 +66,8 @@ function* outcomeOf(
   if (stuck !== undefined) return { kind: 'stuck', actions: graph.runTo(stuck).actions };
 
   const inside = (state: number) => isStable[state] === 1;
-  const after = (state: number) => graph.deliveries(state);
-  const cyclic = yield* onCycle({ size: graph.size, inside, after });
+  const after = (state: number) => (inside(state) ? graph.deliveries(state).filter(inside) : []);
+  const cyclic = yield* onCycle({ size: graph.size, after });
   if (cyclic === undefined) return { kind: 'decides' };
   return { kind: 'cycle', actions: graph.runTo(cyclic).actions };
 }
@@ -78,10 +78,10 @@ function isDone(servers: readonly Server[], { chosen, leading }: Server): boolea
   return isIdle && last > 0 && servers.every(({ machine }) => machine.executed === last);
 }
 
-/** A directed graph on the nodes 0 to `size - 1`, restricted to those that satisfy `inside`. */
+/** A directed graph on the nodes 0 to `size - 1`. */
 interface Digraph {
   readonly size: number;
-  readonly inside: (node: number) => boolean;
+
   readonly after: (node: number) => readonly number[];
 }
 
@@ -95,7 +95,7 @@ export function* onCycle(graph: Digraph): Work<number | undefined> {
   const free = [...arriving.keys()].filter((node) => arriving[node] === 0);
   for (let taken = 1; free.length > 0; taken++) {
     if (taken % PROGRESS_INTERVAL === 0) yield graph.size;
-    for (const next of targets(graph, free.pop()!)) {
+    for (const next of graph.after(free.pop()!)) {
       arriving[next]!--;
       if (arriving[next] === 0) free.push(next);
     }
@@ -109,11 +109,7 @@ function* inDegrees(graph: Digraph): Work<Int32Array> {
   const arriving = new Int32Array(graph.size);
   for (let node = 0; node < graph.size; node++) {
     if (node % PROGRESS_INTERVAL === 0) yield graph.size;
-    for (const next of targets(graph, node)) arriving[next]!++;
+    for (const next of graph.after(node)) arriving[next]!++;
   }
   return arriving;
-}
-
-function targets({ inside, after }: Digraph, node: number): readonly number[] {
-  return inside(node) ? after(node).filter(inside) : [];
 }

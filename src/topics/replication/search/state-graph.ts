@@ -109,8 +109,7 @@ export class StateGraph {
 
   /** The servers in a state. */
   servers(state: number): readonly Server[] {
-    this.#row.set(this.#states.row(state));
-    return this.#serversIn(this.#row);
+    return this.#serversIn(this.#states.row(state));
   }
 
   /** The states reached by delivering one message. They must all have been discovered already. */

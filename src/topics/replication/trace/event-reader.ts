@@ -13,6 +13,7 @@ import { type EventShapes, isEventOf } from './fields.js';
 import { withExactIntegers } from './large-integers.js';
 import type { LogRecord } from './line-parser.js';
 import { Mapper } from './mapping.js';
+import type { Logged } from './order.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
 import { mappedRaftFields } from './raft/opt-in.js';
 import { RAFT_FIELDS } from './raft/shapes.js';
@@ -23,9 +24,7 @@ import type { SkippedLines } from './skipped-lines.js';
 /** Converts log records to well-formed events. */
 export interface EventReader {
   /** Returns undefined if the record is not an event. */
-  read(
-    record: LogRecord,
-  ): { readonly event: object; readonly record: LogRecord } | Invalid | undefined;
+  read(record: LogRecord): Logged<object> | Invalid | undefined;
   /** Maps the path of an event field to its path in the original record. */
   pathOf(event: object, path: Path): Path;
 }

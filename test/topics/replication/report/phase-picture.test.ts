@@ -12,7 +12,7 @@ import { mergePhases } from '../../../../src/topics/replication/report/phases/me
 import { phasePicture } from '../../../../src/topics/replication/report/phases/phase-picture.js';
 import { storyAccount } from '../../../../src/topics/replication/report/story-account.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
-import { recordStory } from '../../../../src/topics/replication/story/run-of.js';
+import { recordStory } from '../../../../src/topics/replication/story/record-story.js';
 import type { Story } from '../../../../src/topics/replication/story/story.js';
 import { recordTrace } from '../../../../src/topics/replication/trace/recorded-trace.js';
 import { formatTrace, traceOf } from '../../../../src/topics/replication/trace/trace-of.js';

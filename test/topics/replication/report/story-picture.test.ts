@@ -10,7 +10,7 @@ import { timedLanes } from '../../../../src/draw/render/lanes.js';
 import { runPicture } from '../../../../src/topics/replication/report/picture.js';
 import { storyAccount } from '../../../../src/topics/replication/report/story-account.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
-import { recordStory } from '../../../../src/topics/replication/story/run-of.js';
+import { recordStory } from '../../../../src/topics/replication/story/record-story.js';
 import type { StoryEvent } from '../../../../src/topics/replication/story/story.js';
 import { readRun } from '../../../../src/topics/rollback-recovery/format/read.js';
 import { runFault } from '../../../../src/topics/rollback-recovery/run-fault.js';

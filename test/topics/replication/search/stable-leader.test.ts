@@ -50,8 +50,7 @@ describe('a cycle in the state graph', () => {
     ({ arrows, inside }) => {
       const graph = {
         size: arrows.length,
-        inside: (node: number) => inside[node]!,
-        after: (node: number) => arrows[node]!,
+        after: (node: number) => (inside[node] ? arrows[node]!.filter((it) => inside[it]) : []),
       };
       const found = runToEnd(onCycle(graph));
       const cyclic = arrows.flatMap((_, node) =>
