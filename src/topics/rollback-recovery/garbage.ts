@@ -101,10 +101,7 @@ export type UndoMask = (node: number) => number;
  * Finds what the crash of each single process undoes, 32 processes at a time. Sets of processes are
  * passed along the edges, component by component, so a batch takes time linear in the graph.
  */
-export function forEachUndoMask(
-  graph: RollbackGraph,
-  visit: (undoing: UndoMask, first: number) => void,
-): void {
+export function forEachUndoMask(graph: RollbackGraph, visit: (undoing: UndoMask) => void): void {
   const component = components(graph);
   const order = topologicalOrder(component);
   const processes = graph.first.length - 1;
@@ -113,7 +110,7 @@ export function forEachUndoMask(
     for (let p = batch; p < Math.min(batch + 32, processes); p++)
       sets[component[lastInterval(graph, p)]!]! |= 1 << (p - batch);
     propagateSets(graph, order, component, sets);
-    visit((node) => sets[component[node]!]!, batch);
+    visit((node) => sets[component[node]!]!);
   }
 }
 

@@ -62,7 +62,7 @@ class RunCheck {
       firstFound(messages, (it, message) => this.#endpointsFault(it, message)) ??
       this.#eachEvent((event, at) => orderFault(event, at, events) ?? this.#sendFault(event, at)) ??
       this.#eachEvent((event, at) => this.#receiveFault(event, at)) ??
-      firstFound(messages, (_, message) => this.#unsentFault(message)) ??
+      this.#unsentFault() ??
       this.#cycleFault()
     );
   }
@@ -107,10 +107,9 @@ class RunCheck {
     return undefined;
   }
 
-  #unsentFault(message: number): RunFault | undefined {
-    return this.#sent[message] === NOWHERE
-      ? { code: 'run.never-sent', at: 'message', message }
-      : undefined;
+  #unsentFault(): RunFault | undefined {
+    const message = this.#sent.indexOf(NOWHERE);
+    return message < 0 ? undefined : { code: 'run.never-sent', at: 'message', message };
   }
 
   /**

@@ -86,7 +86,9 @@ function isReceivedAgain(
 function expectReached(run: Run): void {
   const graph = rollbackGraph(patternOf(run));
   const undone: number[][] = [];
-  forEachUndoMask(graph, (undoing, first) => {
+  let batches = 0;
+  forEachUndoMask(graph, (undoing) => {
+    const first = 32 * batches++;
     for (let p = first; p < Math.min(first + 32, run.events.length); p++)
       undone[p] = Array.from(
         { length: graph.nodes },

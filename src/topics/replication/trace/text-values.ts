@@ -3,11 +3,12 @@
  * it does not understand, so that event validation can report the problem.
  */
 
+import { jsonIn } from '../../../support/text/json.js';
 import { isLargeInteger, withExactIntegers } from './large-integers.js';
 
 /** Reads a field from an object, a JSON string, or text like `term=3 x="a b"` or `{Term:3}`. */
 export function fieldIn(found: unknown, key: string): unknown {
-  const whole = typeof found === 'string' ? jsonIn(found) : found;
+  const whole = typeof found === 'string' ? exactJsonIn(found) : found;
   if (whole === undefined && typeof found === 'string') {
     const pair = pairIn(found, key);
     return pair && valueIn(found, pair.start, pair.end);
@@ -38,7 +39,7 @@ export interface CommandCut {
  * the value extends to the next new key, or to the end of the text or of the enclosing brackets.
  */
 export function commandFieldIn(found: unknown, key: string, bounds: CommandBounds): unknown {
-  if (typeof found !== 'string' || jsonIn(found) !== undefined) return fieldIn(found, key);
+  if (typeof found !== 'string' || exactJsonIn(found) !== undefined) return fieldIn(found, key);
   const pair = pairIn(found, key);
   if (pair === undefined) return undefined;
   const { separator, start } = pair;
@@ -93,7 +94,7 @@ export function ballotIn(found: unknown): unknown {
 export function commandIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
   if (/^(?:null|nil|<nil>|none|no-?op)$/i.test(found)) return null;
-  return jsonIn(found) ?? found;
+  return exactJsonIn(found) ?? found;
 }
 
 /**
@@ -103,7 +104,7 @@ export function listIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
   const wordsIn = (text: string) => text.match(/[^\s,;'"()[\]{}]+/g) ?? [];
   const groups = found.match(GROUP) ?? [];
-  return jsonIn(found) ?? (groups.length > 1 ? groups.map(wordsIn) : wordsIn(found));
+  return exactJsonIn(found) ?? (groups.length > 1 ? groups.map(wordsIn) : wordsIn(found));
 }
 
 /** Parses a promise's reports: `(1, 2, x=5)` (slot, ballot, value) or `{slot:1 ballot:2 …}`. */
@@ -120,13 +121,10 @@ export function reportsIn(found: unknown): unknown {
 /** Matches an innermost bracketed group. */
 const GROUP = /[([{][^()[\]{}]*[)\]}]/g;
 
-function jsonIn(text: string): unknown {
+function exactJsonIn(text: string): unknown {
   if (!/^(?:\{\s*"|\[|")/.test(text)) return undefined;
-  try {
-    return withExactIntegers(text, JSON.parse(text));
-  } catch {
-    return undefined;
-  }
+  const value = jsonIn(text);
+  return value === undefined ? undefined : withExactIntegers(text, value);
 }
 
 /** The position of a key's value in text like `term=3 x="a b"` or `{Term:3}`. */

@@ -1,5 +1,4 @@
 import type { Event, Message, Run } from '../../../model/events/run.js';
-import { groupBy } from '../../../support/collections/groups.js';
 import { firstLine } from '../../../support/input/format.js';
 import { NAME } from './token.js';
 
@@ -29,13 +28,13 @@ function prefixOf(process: number, name = ''): string {
 }
 
 function namesOf(messages: readonly Message[]): readonly string[] {
-  const byName = groupBy(messages, starred);
+  const counts = new Map<string, number>();
+  for (const message of messages)
+    counts.set(starred(message), (counts.get(starred(message)) ?? 0) + 1);
   const kept = (message: Message) =>
-    message.label !== undefined &&
-    NAME.test(message.label) &&
-    byName.get(starred(message))?.length === 1;
+    message.label !== undefined && NAME.test(message.label) && counts.get(starred(message)) === 1;
   return messages.map((message, m) =>
-    kept(message) ? starred(message) : numbered(message, m, byName),
+    kept(message) ? starred(message) : numbered(message, m, counts),
   );
 }
 
@@ -47,7 +46,7 @@ function starred({ label = '', control }: Message): string {
 function numbered(
   { control }: Message,
   message: number,
-  taken: ReadonlyMap<string, unknown>,
+  taken: ReadonlyMap<string, number>,
 ): string {
   let name = `${control ? '*' : ''}m${message + 1}`;
   while (taken.has(name)) name += "'";
