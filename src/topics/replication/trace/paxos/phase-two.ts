@@ -10,7 +10,7 @@ import { earlyFault, fault, type TraceFault, unknownServer } from '../rule.js';
 import type { BallotRecord } from './ballot.js';
 import { ownPromiseHint } from './own-response.js';
 import { claimBallot } from './phase-one.js';
-import { quorumText, type Voters } from './quorum.js';
+import { quorumText } from './quorum.js';
 import { ProposalRecord, type SlotRecord, showVote } from './slot.js';
 import type { PaxosContext } from './state.js';
 
@@ -210,7 +210,7 @@ function whyUnsafe(context: PhaseTwoContext, members?: readonly string[]): Trace
   const promised = members
     ? [...new Set(members)].map((name) => state.servers.get(name)!.id)
     : [...ballot.promises.keys()].filter((id) => hasPromised(context, id));
-  if (weigh(promised) < voters.promises) return lacksQuorum(context, promised, voters);
+  if (weigh(promised) < voters.promises) return lacksQuorum(context, promised);
   if (slot.proposals.length === 0) return undefined;
   // Every cited promise counts. Without `members`, the proposer may have used any quorum.
   const quorumWeight = members ? weigh(promised) : voters.promises;
@@ -233,11 +233,8 @@ function whyUnsafe(context: PhaseTwoContext, members?: readonly string[]): Trace
   return earlyFault('trace.propose-not-highest', ['value'], message);
 }
 
-function lacksQuorum(
-  context: PhaseTwoContext,
-  promised: readonly number[],
-  voters: Voters,
-): TraceFault {
+function lacksQuorum(context: PhaseTwoContext, promised: readonly number[]): TraceFault {
+  const voters = context.state.voters(context.event.slot);
   const names = promised.map((id) => context.state.names[id]).join(' and ');
   const who = names ? `only ${names} ${plural(promised.length, 'has', 'have')}` : 'no server has';
   const quorum = quorumText(voters, voters.promises);

@@ -42,24 +42,30 @@ function outdatedLog(context: RaftContext, event: RaftEventOf<'vote'>): TraceFau
   return misstatesOwnLog(context, event) ?? compareLogs(context, event);
 }
 
-/** A server becomes leader. It votes for itself, whether or not the trace says so. */
+/**
+ * A server becomes leader. It votes for itself, whether or not the trace says so.
+ * @param electionFault checks that the server may have won the election
+ */
 export function checkLead(
   context: RaftContext,
   event: RaftEventOf<'lead'>,
+  electionFault = unearnedLead,
 ): TraceFault | undefined {
   const { state, server, line } = context;
   const term = state.term(event.term);
-  if (server.leads(term)) return undefined;
+  // An excerpt's header (line 0) may name a leader whose election is still to come.
+  if (server.leads(term) && term.leader!.line > 0) return undefined;
   const { name } = server;
   const broken =
     termDecreases(server, term, 'leads', 'term') ??
     votesTwice(server, term, name, 'leads', 'term') ??
-    lacksVotes(context, term) ??
-    secondLeaderFault(server, term) ??
-    lacksEntry(context, term);
-  if (broken) return broken;
-  state.elect(server, term, line);
-  return undefined;
+    electionFault(context, term);
+  if (!broken) state.elect(server, term, line);
+  return broken;
+}
+
+function unearnedLead(context: RaftContext, term: RaftTerm): TraceFault | undefined {
+  return lacksVotes(context, term) ?? secondLeaderFault(context, term) ?? lacksEntry(context, term);
 }
 
 export function termDecreases(
@@ -75,7 +81,7 @@ export function termDecreases(
   return fault('trace.term-decreased', [field], message);
 }
 
-export function votesTwice(
+function votesTwice(
   server: RaftServer,
   term: RaftTerm,
   candidate: string,
@@ -171,7 +177,8 @@ function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault 
   return earlyFault('trace.lead-without-quorum', ['term'], message);
 }
 
-export function secondLeaderFault({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
+export function secondLeaderFault({ server }: RaftContext, term: RaftTerm): TraceFault | undefined {
+  const { name } = server;
   const rival = term.leader?.server ?? serverIn(term.name) ?? name;
   if (rival === name) return undefined;
   const why = term.leader ? `has led it ${sinceLine(term.leader.line)}` : 'owns this term';

@@ -11,7 +11,7 @@ export class RaftTerm extends Rank {
 }
 
 /** What a leader has done during its term. */
-export interface Leadership {
+interface Leadership {
   readonly server: string;
   readonly line: number;
   /** The entries that it has created, by index. */

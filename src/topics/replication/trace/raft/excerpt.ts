@@ -2,13 +2,13 @@ import type { RaftEvent, RaftEventOf, TraceHeader } from '../event.js';
 import { fault, type TraceFault } from '../rule.js';
 import { otherCommitFault } from './commitment.js';
 import {
+  checkLead,
   checkVote,
   compareClaims,
   secondLeaderFault,
   termDecreases,
-  votesTwice,
 } from './election.js';
-import { RaftEntry, type RaftTerm } from './entry.js';
+import { RaftEntry } from './entry.js';
 import { differentCommandFault, orderFault } from './execution.js';
 import { unannounced } from './opt-in.js';
 import { RAFT_RULES } from './rules.js';
@@ -65,7 +65,7 @@ export function checkInExcerpt(context: RaftContext, event: RaftEvent): TraceFau
     case 'vote':
       return checkVote(context, event, outdatedVote);
     case 'lead':
-      return lead(context, state.term(event.term));
+      return checkLead(context, event, secondLeaderFault);
     case 'append':
       return append(context, event);
     case 'remove':
@@ -98,16 +98,6 @@ export function outdatedVote(
   return state.term(voterLastTerm).isBelow(state.term(term))
     ? compareClaims(context, event)
     : undefined;
-}
-
-function lead({ state, server, line }: RaftContext, term: RaftTerm): TraceFault | undefined {
-  if (server.leads(term) && term.leader!.line > 0) return undefined;
-  const broken =
-    termDecreases(server, term, 'leads', 'term') ??
-    votesTwice(server, term, server.name, 'leads', 'term') ??
-    secondLeaderFault(server, term);
-  if (!broken) state.elect(server, term, line);
-  return broken;
 }
 
 function append(context: RaftContext, event: RaftEventOf<'append'>): TraceFault | undefined {

@@ -64,7 +64,7 @@ export function checkRemove(
   return undefined;
 }
 
-/** The term in which a server stores an entry. If the event omits it, that is the lowest possible. */
+/** The term in which a server stores an entry. If the event omits it, assume the lowest one. */
 export function termOfAppend({ state, server }: RaftContext, event: Append): RaftTerm | TraceFault {
   const entryTerm = state.term(event.term);
   const lowest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
