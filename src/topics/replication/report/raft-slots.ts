@@ -27,7 +27,6 @@ const [SHOWN_INDEXES, SHOWN_AFTER_VIOLATION] = [24, 3];
 export function raftSlots(
   history: RaftHistory,
   verdict: RecordedTrace['verdict'],
-
   names: Names,
 ): SlotHistory {
   // The history keeps only recent moments. `before` has the servers' states before those.

@@ -13,11 +13,7 @@ export function traceSlots(trace: RecordedTrace, names: Names): SlotHistory {
 }
 
 /** The slots after each event of a Paxos trace, including the event that violates a rule. */
-function loggedSlots(
-  { run, steps, wrong }: RecordedTrace,
-
-  names: Names,
-): SlotHistory {
+function loggedSlots({ run, steps, wrong }: RecordedTrace, names: Names): SlotHistory {
   const { names: servers } = run;
   const logs = new LoggedServers(servers.length);
   const events = [...steps.map(({ event }) => event), ...(wrong ? [wrong] : [])];

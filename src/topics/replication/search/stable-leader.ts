@@ -64,7 +64,6 @@ function* outcomeOf(
   stuck: number | undefined,
 ): Work<Liveness['outcome']> {
   if (stuck !== undefined) return { kind: 'stuck', actions: graph.runTo(stuck).actions };
-
   const inside = (state: number) => isStable[state] === 1;
   const after = (state: number) => (inside(state) ? graph.deliveries(state).filter(inside) : []);
   const cyclic = yield* onCycle({ size: graph.size, after });
@@ -81,7 +80,6 @@ function isDone(servers: readonly Server[], { chosen, leading }: Server): boolea
 /** A directed graph on the nodes 0 to `size - 1`. */
 interface Digraph {
   readonly size: number;
-
   readonly after: (node: number) => readonly number[];
 }
 

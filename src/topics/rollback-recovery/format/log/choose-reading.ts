@@ -106,7 +106,6 @@ function sideQuestion(logText: string, above: LogReading, below: LogReading): Re
     'the log has two readings, which put a checkpoint or a crash in different places: this ' +
     `clock belongs to ${quote(text)} above it, or to ` +
     `${quote(inLogOrder(below.entries)[0]!.text)} below it`;
-
   return {
     ...layoutError(logText, start, message),
     parsers: { above: above.layout.pattern!, below: below.layout.pattern! },
