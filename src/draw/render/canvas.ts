@@ -1,4 +1,5 @@
 import stringWidth from 'fast-string-width';
+import { BoundedCache } from '../../support/collections/bounded-cache.js';
 
 /**
  * Box-drawing characters (Unicode block 2500), indexed by the lines that leave the cell up, right,
@@ -102,14 +103,10 @@ function rowAt<T>(grid: T[][], y: number): T[] {
   return grid[y];
 }
 
-const widths = new Map<string, number>();
+const WIDTHS = new BoundedCache<string, number>();
 
 function widthOf(grapheme: string): number {
-  const known = widths.get(grapheme);
-  if (known !== undefined) return known;
-  const width = Math.max(1, stringWidth(grapheme));
-  widths.set(grapheme, width);
-  return width;
+  return WIDTHS.get(grapheme) ?? WIDTHS.set(grapheme, Math.max(1, stringWidth(grapheme)));
 }
 
 function overlay<T>(cells: (T | undefined)[][], others: (T | undefined)[][], x: number, y: number) {

@@ -1,3 +1,4 @@
+import { capitalize } from '../../support/text/capitalize.js';
 import { codePoint } from '../model/label.js';
 import { plainLabel } from '../model/label-parts.js';
 import { ACCENTS, SIGNS } from '../model/math-characters.js';
@@ -123,7 +124,5 @@ function asciiText(text: string): string {
 
 function greekName(character: string): string | undefined {
   const name = GREEK[(character.toLowerCase().codePointAt(0) ?? 0) - 0x3b1];
-  return name === undefined || /\p{Lowercase}/u.test(character)
-    ? name
-    : name.charAt(0).toUpperCase() + name.slice(1);
+  return name === undefined || /\p{Lowercase}/u.test(character) ? name : capitalize(name);
 }

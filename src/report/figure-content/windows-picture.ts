@@ -3,6 +3,7 @@ import type { WindowProof } from '../../kernel/byzantine/checker.js';
 import type { NamedWindows } from '../../proof/byzantine/construction.js';
 import { startValueOf } from '../../proof/byzantine/direction.js';
 import { describeByzantine } from '../../proof/byzantine/explain.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { plural } from '../../support/text/count.js';
 import { processNames, processRanges } from '../../support/text/list.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../support/text/names.js';
@@ -58,13 +59,10 @@ type Doubles = readonly number[];
 
 function groupDoubles(proof: NamedWindows): readonly Doubles[] {
   const windows = proof.windows.map((it) => new Set(it));
-  const groups = new Map<string, number[]>();
-  for (const [i, { hears }] of proof.doubles.entries()) {
-    const heard = Int32Array.from([i, ...hears]).sort();
-    const key = `${valueIn(proof, i)} ${heard} ${windows.map((it) => Number(it.has(i)))}`;
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(i);
-  }
+  const groups = groupBy(proof.doubles.keys(), (i) => {
+    const heard = Int32Array.from([i, ...proof.doubles[i]!.hears]).sort();
+    return `${valueIn(proof, i)} ${heard} ${windows.map((it) => Number(it.has(i)))}`;
+  });
   return [...groups.values()];
 }
 

@@ -1,6 +1,7 @@
 import type { Crash } from '../../kernel/model/execution.js';
 import type { MessageSlot } from '../../model/failures/delivery.js';
 import { isFault } from '../../model/failures/omissions.js';
+import { groupBy } from '../../support/collections/groups.js';
 import { plural } from '../../support/text/count.js';
 import { processNames } from '../../support/text/list.js';
 import { type Names, processName, valueName } from '../../support/text/names.js';
@@ -36,7 +37,7 @@ export function propagationSentences(
   { informed, news }: LinkReason,
   names: Names,
 ): readonly string[] {
-  const groups = groupsOf(informed, (it) => `${it.since} ${it.silence}`);
+  const groups = [...groupBy(informed, (it) => `${it.since} ${it.silence}`).values()];
   const isOnly = groups.length === 1 && news.length === 0;
   const noticing = groups.flatMap((group) => noticeText(group, isOnly, names));
   return shortened([...noticing, ...relaySentences(news, names)], 'sentences');
@@ -143,16 +144,10 @@ function noticeText(group: readonly Informed[], isOnly: boolean, names: Names): 
 /** Processes that learn of a change from the same sender in the same round share a sentence. */
 function relaySentences(news: readonly MessageSlot[], names: Names): readonly string[] {
   const inOrder = news.toSorted((a, b) => a.round - b.round);
-  return groupsOf(inOrder, (it) => `${it.round} ${it.from}`).map((group) => {
+  return [...groupBy(inOrder, (it) => `${it.round} ${it.from}`).values()].map((group) => {
     const { from, round } = group[0]!;
     const receivers = group.map(({ to }) => to);
     const told = processNames(receivers, names);
     return `${processName(names, from)} tells ${told} about it in round ${round}.`;
   });
-}
-
-function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {
-  const groups = new Map<string, readonly T[]>();
-  for (const it of items) groups.set(keyOf(it), [...(groups.get(keyOf(it)) ?? []), it]);
-  return [...groups.values()];
 }

@@ -1,5 +1,6 @@
 import type { Model } from '../../../kernel/model/model.js';
 import { modelText } from '../../../model/variant.js';
+import { groupBy } from '../../../support/collections/groups.js';
 import type { Outline } from '../outline.js';
 
 /* Export formats for an `Outline`, which is the similarity graph as lists of nodes and edges. */
@@ -61,7 +62,8 @@ export function* dot({ nodes, edges, chain }: Outline, model: Model): Generator<
     yield `  x${i} ` +
       `[label="${execution}\\n${facets === 1 ? '' : `×${facets}, `}${where}"${bold}];\n`;
   }
-  for (const level of levelsOf(nodes))
+  const reachable = [...nodes.keys()].filter((i) => nodes[i]!.distance !== undefined);
+  for (const level of groupBy(reachable, (i) => nodes[i]!.distance).values())
     yield `  { rank=same; ${level.map((i) => `x${i};`).join(' ')} }\n`;
   for (const { from, to } of edges) {
     const [near, far] = isNearer(nodes[to], nodes[from]) ? [to, from] : [from, to];
@@ -74,15 +76,6 @@ export function* dot({ nodes, edges, chain }: Outline, model: Model): Generator<
 /** Graphviz puts the first end of an edge above the second one. */
 function isNearer(one: Outline['nodes'][number] | undefined, other: typeof one): boolean {
   return (one?.distance ?? 0) < (other?.distance ?? 0);
-}
-
-/** The nodes, grouped by distance. */
-function levelsOf(nodes: Outline['nodes']): readonly (readonly number[])[] {
-  const levels = new Map<number, number[]>();
-  for (const [i, { distance }] of nodes.entries()) {
-    if (distance !== undefined) levels.set(distance, [...(levels.get(distance) ?? []), i]);
-  }
-  return [...levels.values()];
 }
 
 function pair(a: number, b: number): string {

@@ -1,3 +1,4 @@
+import { once } from '../../../support/collections/lazy.js';
 import { factorial, Renamings } from './renamings.js';
 
 /**
@@ -64,11 +65,7 @@ export class Groups {
     const representative = Uint8Array.from({ length: size }, (_, i) =>
       i < prefixLength ? 0 : prefixLength,
     );
-    let listed: Int32Array | undefined;
-    const elements = (): Int32Array => {
-      listed ??= preservingPrefix(size, prefixLength);
-      return listed;
-    };
+    const elements = once(() => preservingPrefix(size, prefixLength));
     const mapping = (from: number, to: number): ArrayLike<number> =>
       identity(size).map((i) => (i === from ? to : i === to ? from : i));
     return this.#numberOf(`${size} in parts ${prefixLength}`, {
