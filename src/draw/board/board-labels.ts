@@ -1,4 +1,5 @@
 import { groupBy } from '../../support/collections/groups.js';
+import { overlap } from '../layout/diagram/crossing.js';
 import type { Geometry } from '../layout/diagram/geometry.js';
 import { type Label, placeLabels } from '../layout/diagram/layers/arrow-labels.js';
 import type { CentredBox } from '../layout/figure.js';
@@ -95,11 +96,4 @@ function arrivals(geometry: Geometry, round: number, lost: readonly MessageHandl
     const end = geometry.point({ row, column: round - 1, side: 'end' });
     return { at: moved(end, 2 - width / 2), width, height: ARRIVAL_ZONE.height };
   });
-}
-
-function overlap(a: CentredBox, b: CentredBox): boolean {
-  return (
-    Math.abs(a.at.x - b.at.x) < (a.width + b.width) / 2 &&
-    Math.abs(a.at.y - b.at.y) < (a.height + b.height) / 2
-  );
 }

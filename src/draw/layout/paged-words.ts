@@ -1,3 +1,4 @@
+import { joinedWhile } from '../model/label.js';
 import { splitLabel } from '../model/label-parts.js';
 import type { Block } from './figure.js';
 
@@ -16,14 +17,5 @@ export function pagedWords(
     fits(sentence) ? sentence : splitLabel(sentence, /(?<=,) /),
   );
 
-  const parts: string[] = [];
-  for (const piece of pieces) {
-    const joined = `${parts.at(-1)} ${piece}`;
-    if (parts.length > 0 && fits(joined)) {
-      parts[parts.length - 1] = joined;
-    } else {
-      parts.push(piece);
-    }
-  }
-  return parts.map((part) => layOut(part));
+  return joinedWhile(pieces, fits).map((part) => layOut(part));
 }

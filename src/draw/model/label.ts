@@ -57,11 +57,23 @@ export function packed(
   widthOf = measure,
 ): readonly string[] {
   const fits = (line: string): boolean => widthOf(line, size) <= width;
+  return joinedWhile(words, fits, (word) => unspacedLines(word, fits, FORMULAS));
+}
+
+/**
+ * Joins words with spaces for as long as they fit on a line.
+ * @param split may break up a word that starts a line
+ */
+export function joinedWhile(
+  words: readonly string[],
+  fits: (line: string) => boolean,
+  split = (word: string): readonly string[] => [word],
+): readonly string[] {
   const broken: string[] = [];
   for (const word of words) {
     const longer = `${broken.at(-1)} ${word}`;
     if (broken.length > 0 && fits(longer)) broken[broken.length - 1] = longer;
-    else broken.push(...unspacedLines(word, fits, FORMULAS));
+    else broken.push(...split(word));
   }
   return broken;
 }
@@ -70,4 +82,10 @@ export function packed(
 export function codePoint(character: string): string {
   const code = character.codePointAt(0)!.toString(16).toUpperCase();
   return `U+${code.padStart(4, '0')}`;
+}
+
+/** Counts from 0 with letters: A to Z, and then AA, AB and so on. */
+export function lettersAt(index: number): string {
+  const before = index < 26 ? '' : lettersAt(Math.floor(index / 26) - 1);
+  return before + String.fromCharCode(65 + (index % 26));
 }

@@ -8,7 +8,7 @@ import type { Column } from '../model/grid.js';
 import { plainLabel } from '../model/label-parts.js';
 import { MARK_NAMES } from '../model/mark-names.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
-import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
+import { type Picture, type PictureCell, signOf } from '../model/picture.js';
 import { edgesOf, nodeName, type Ring } from '../model/ring.js';
 import { roundLabel } from '../model/round-label.js';
 
@@ -63,12 +63,9 @@ function note(processes: string, words: string): string {
   return `  Note over ${processes}:${words.length > room ? 'wrap:' : ''} ${words}`;
 }
 
-function cellLines(
-  { name = '', relation, diagram }: PictureCell,
-  allProcesses: string,
-): readonly string[] {
-  const { sign, witness } = relation === undefined ? { sign: '', witness: '' } : symbolOf(relation);
-  const heading = `${sign}${witness} ${name}`.trim();
+function cellLines(cell: PictureCell, allProcesses: string): readonly string[] {
+  const { name = '', diagram } = cell;
+  const heading = `${signOf(cell)} ${name}`.trim();
   return [
     ...(heading === '' ? [] : [note(allProcesses, escapeMermaid(heading))]),
     ...diagram.rows.flatMap((row) => rowLines(row, diagram.violation)),

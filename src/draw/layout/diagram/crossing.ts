@@ -28,3 +28,10 @@ export function passes({ from, to }: Arrow, { row, column, side }: Spot): boolea
   const lastColumn = side === 'start' ? column : column + 1;
   return (from.row - row) * (to.row - row) < 0 && from.column <= lastColumn && column <= to.column;
 }
+
+export function overlap(a: CentredBox, b: CentredBox): boolean {
+  return (
+    Math.abs(a.at.x - b.at.x) < (a.width + b.width) / 2 &&
+    Math.abs(a.at.y - b.at.y) < (a.height + b.height) / 2
+  );
+}

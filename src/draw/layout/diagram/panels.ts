@@ -1,6 +1,7 @@
 import { groupBy } from '../../../support/collections/groups.js';
 import type { Arrow, Diagram, LinePlace, Row } from '../../model/diagram.js';
 import type { Spot } from '../../model/grid.js';
+import { lettersAt } from '../../model/label.js';
 import { axisOf } from './axes/axis-of.js';
 
 /* Splits a diagram that is too wide into panels: ranges of columns drawn below each other. */
@@ -94,15 +95,9 @@ export function withLetters(diagram: Diagram, panels: readonly ColumnRange[]): D
   const crossing = diagram.arrows
     .filter(({ from, to }) => panelOf(from) !== panelOf(to))
     .sort((a, b) => a.from.column - b.from.column);
-  const letters = new Map(crossing.map((arrow, i) => [arrow, letterOf(i)]));
+  const letters = new Map(crossing.map((arrow, i) => [arrow, lettersAt(i).toLowerCase()]));
   const arrows = diagram.arrows.map((it) => ({ ...it, letter: letters.get(it) }));
   return { ...diagram, arrows };
-}
-
-/** a to z, and then aa, ab and so on. */
-function letterOf(index: number): string {
-  const before = index < 26 ? '' : letterOf(Math.floor(index / 26) - 1);
-  return before + String.fromCharCode(97 + (index % 26));
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Mark } from '../../model/diagram.js';
-import { measure } from '../../model/label.js';
+import { joinedWhile, measure } from '../../model/label.js';
 import { splitLabel } from '../../model/label-parts.js';
 import type { CentredBox, Item } from '../figure.js';
 import { box, text } from '../items.js';
@@ -54,12 +54,7 @@ export function boxLines(
 ): readonly string[] {
   const words = splitLabel(content, / (?!\d)/);
   for (let maxLength = Math.floor(content.length / maxLines); ; maxLength++) {
-    const lines: string[] = [];
-    for (const word of words) {
-      const longer = `${lines.at(-1)} ${word}`;
-      if (lines.length > 0 && longer.length <= maxLength) lines[lines.length - 1] = longer;
-      else lines.push(word);
-    }
+    const lines = joinedWhile(words, (line) => line.length <= maxLength);
     if (lines.length <= maxLines) return lines;
   }
 }

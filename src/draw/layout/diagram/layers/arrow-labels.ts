@@ -5,7 +5,7 @@ import { measure } from '../../../model/label.js';
 import type { CentredBox, Item, Role } from '../../figure.js';
 import { box, text } from '../../items.js';
 import { isBoxed } from '../axes/axis-of.js';
-import { isCrossed, type Segment } from '../crossing.js';
+import { isCrossed, overlap, type Segment } from '../crossing.js';
 import type { Geometry } from '../geometry.js';
 import { numberPlaces } from './rollback-marks.js';
 
@@ -240,11 +240,4 @@ function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator
 function fractionsFrom(end: 'from' | 'to', width: number): readonly number[] {
   const fractions = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
   return end === 'from' ? fractions : fractions.map((fraction) => 1 - fraction);
-}
-
-function overlap(a: CentredBox, b: CentredBox): boolean {
-  return (
-    Math.abs(a.at.x - b.at.x) < (a.width + b.width) / 2 &&
-    Math.abs(a.at.y - b.at.y) < (a.height + b.height) / 2
-  );
 }
