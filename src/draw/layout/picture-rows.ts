@@ -24,7 +24,7 @@ import { implies } from './symbols.js';
  */
 
 /** Font sizes, the minimum width of a relation symbol's slot, and the gap between panels. */
-const SIZES = {
+export const SIZES = {
   full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
 } as const;
@@ -62,7 +62,7 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     limit,
     isChain,
     isAlone: cells.length === 1,
-    slot: slotWidth(solved, size),
+    slot: slotWidth(solved, SIZES[size]),
   };
   const isEnlarged = picture.hasRoomToDraw === true && size === 'compact';
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
@@ -75,7 +75,7 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
     .filter((it) => (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin)
     .map((it) => new RowLayout(shape, spaced(it)));
   const unwrapped = [natural, ...squeezed].find((layout) =>
-    segments.every((segment) => layout.capacity(segment) === segment.length),
+    segments.every((segment) => layout.fits(segment)),
   );
   return segments.flatMap((segment) =>
     unwrapped ? unwrapped.row(segment) : natural.wrapped(segment),
@@ -110,14 +110,13 @@ class RowLayout {
     this.#gap = SIZES[shape.size].gap / 2;
   }
 
-  /** How many of these cells, from the first one on, fit in a row. */
-  capacity(cells: readonly PictureCell[]): number {
+  /** Whether these cells fit in one row. */
+  fits(cells: readonly PictureCell[]): boolean {
     let width = -this.#gap;
-    const beyond = cells.findIndex((cell) => {
+    return !cells.some((cell) => {
       width += this.#gap + this.#cell(cell).width;
       return width > this.shape.limit;
     });
-    return beyond < 0 ? cells.length : beyond;
   }
 
   row(cells: readonly PictureCell[]): Block {
@@ -180,11 +179,12 @@ class RowLayout {
   /** The relation symbol next to a diagram of this height. */
   #relationSymbol(relation: DrawnRelation, height: number): Block {
     const { size, slot, isChain } = this.shape;
-    const sign = relationBlock(relation, size, slot, height);
+    const sizes = SIZES[size];
+    const sign = relationBlock(relation, sizes, slot, height);
     if (!isChain || relation.kind !== 'different') return sign;
-    const width = Math.max(slot, relationWidths(relation, size).whole);
+    const width = Math.max(slot, relationWidths(relation, sizes).whole);
     const at = { x: slot / 2 - 1, y: sign.height / 2 };
-    const band = box(at, width + 2, 1.3 * SIZES[size].relation, 3, 'change');
+    const band = box(at, width + 2, 1.3 * sizes.relation, 3, 'change');
     return { ...sign, items: [band, ...sign.items] };
   }
 }
@@ -201,23 +201,18 @@ function sizedBySolution(cell: PictureCell, partOf: (cell: PictureCell) => Block
 /** The font sizes of a relation symbol and of its witness, and their minimum width together. */
 export type SignSizes = Readonly<Record<'relation' | 'witness' | 'slot', number>>;
 
-function signSizes(size: Size | SignSizes): SignSizes {
-  return typeof size === 'string' ? SIZES[size] : size;
-}
-
 /** The width that every relation symbol between these cells fits into. */
-export function slotWidth(cells: readonly PictureCell[], size: Size | SignSizes): number {
+export function slotWidth(cells: readonly PictureCell[], sizes: SignSizes): number {
   return cells.reduce<number>(
-    (most, { relation }) => Math.max(most, relation ? relationWidths(relation, size).whole : 0),
-    signSizes(size).slot,
+    (most, { relation }) => Math.max(most, relation ? relationWidths(relation, sizes).whole : 0),
+    sizes.slot,
   );
 }
 
 function relationWidths(
   relation: DrawnRelation,
-  size: Size | SignSizes,
+  sizes: SignSizes,
 ): { sign: number; whole: number } {
-  const sizes = signSizes(size);
   const sign = 0.9 * sizes.relation;
   const witness = relation.kind === 'asked' ? 'p0' : symbolOf(relation).witness;
   return { sign, whole: sign + measure(witness, sizes.witness) };
@@ -226,13 +221,12 @@ function relationWidths(
 /** The relation symbol with the witness as its subscript. A blank for either is a box. */
 export function relationBlock(
   relation: DrawnRelation,
-  size: Size | SignSizes,
+  sizes: SignSizes,
   width: number,
   height: number,
 ): Block {
-  const sizes = signSizes(size);
   const { sign, witness } = symbolOf(relation);
-  const widths = relationWidths(relation, size);
+  const widths = relationWidths(relation, sizes);
   const y = height / 2;
   const symbolBefore = (x: number): Item => {
     const at = { x: x - 0.1 * sizes.relation, y: y - 0.2 * sizes.relation };

@@ -5,9 +5,8 @@ import type { Message, Run } from '../../model/events/run.js';
 export interface Changes {
   readonly values: ReadonlySet<number>;
   readonly messages: ReadonlySet<number>;
-  readonly crashes: ReadonlySet<number>;
-  /** Processes whose omissions differ. Defaults to none. */
-  readonly omitters?: ReadonlySet<number>;
+  /** Processes whose crash or omissions are marked. */
+  readonly faults: ReadonlySet<number>;
 }
 
 /**
@@ -22,7 +21,7 @@ export function changes(run: Run, other: Run): Changes {
   const keys = [run, other].flatMap((it) => it.messages.map((message) => keyOf(message, run)));
   const changed = new Set(keys.filter((key) => isDifferent(fateOf(key), otherFateOf(key))));
   const losses = [...changed].map((key) => lossOf(key, [run, other]));
-  const failing = new Set(
+  const faults = new Set(
     processes.filter((p) => {
       const own = losses.filter(({ process }) => process === p);
       const rounds = new Set(own.filter((it) => it.isCrash).map(({ round }) => round));
@@ -32,8 +31,7 @@ export function changes(run: Run, other: Run): Changes {
   return {
     values: new Set(processes.filter((p) => initialValue(run, p) !== initialValue(other, p))),
     messages: new Set(run.messages.flatMap((it, m) => (changed.has(keyOf(it, run)) ? [m] : []))),
-    crashes: failing,
-    omitters: failing,
+    faults,
   };
 }
 

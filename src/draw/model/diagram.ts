@@ -323,7 +323,7 @@ class DiagramBuilder {
   #omissions(process: number): Row['omits'] {
     const { omitters = [] } = this.run;
     const kinds = omitters.filter((it) => it.process === process).map((it) => it.kind);
-    const changed = this.options.changes?.omitters?.has(process) ?? false;
+    const changed = this.options.changes?.faults.has(process) ?? false;
     // A process that no longer fails has no other symbol to mark.
     const isRestored = changed && !this.run.events[process]!.some((it) => it.kind === 'crash');
     return kinds.length > 0 || isRestored ? { kinds, changed } : undefined;
@@ -406,7 +406,7 @@ class DiagramBuilder {
     const at = this.grid.spotOf(process, index);
     const { kind } = event;
     if (at === undefined || kind === 'init' || kind === 'receive') return [];
-    const changed = kind === 'crash' && (this.options.changes?.crashes.has(process) ?? false);
+    const changed = kind === 'crash' && (this.options.changes?.faults.has(process) ?? false);
     const look = {
       at,
       emphasis: this.#emphasis(index < (this.#litCounts?.[process] ?? 0)),

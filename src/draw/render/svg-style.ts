@@ -14,10 +14,7 @@ export type Palette = PictureTheme | 'page';
 const AUTO_CLASS = 'sv-auto';
 
 /** Returns the palette for a figure. One for a copier needs pure black, which `light` lacks. */
-export function paletteFor<Chosen extends Palette>(
-  figure: Figure,
-  chosen: Chosen,
-): Chosen | 'mono' {
+export function paletteFor(figure: Figure, chosen: PictureTheme): PictureTheme {
   return figure.isForCopier && chosen === 'light' ? 'mono' : chosen;
 }
 

@@ -4,7 +4,7 @@ import type { Metrics } from '../../draw/layout/diagram/metrics.js';
 import { layOutDiagram } from '../../draw/layout/diagram/standalone-diagram.js';
 import type { Block, Item, Point, TextItem, TextRole } from '../../draw/layout/figure.js';
 import { box, group, text } from '../../draw/layout/items.js';
-import { decisionBlock, relationBlock, slotWidth } from '../../draw/layout/picture-rows.js';
+import { decisionBlock, relationBlock, SIZES, slotWidth } from '../../draw/layout/picture-rows.js';
 import { lines, measure, packed } from '../../draw/model/label.js';
 import { splitLabel } from '../../draw/model/label-parts.js';
 import type { DrawnRelation } from '../../draw/model/picture.js';
@@ -63,7 +63,7 @@ export function layOutRow(cells: readonly LevelCell[], style: LevelStyle): Execu
   const { round, button } = style;
   const metrics = { ...style.metrics, roundMin: round, roundMax: round };
   const slots = cells.map((cell, i) =>
-    i === 0 ? 0 : (button ?? slotWidth([cell], 'full')) + 2.5 * AIR,
+    i === 0 ? 0 : (button ?? slotWidth([cell], SIZES.full)) + 2.5 * AIR,
   );
   // A button may be taller than the diagrams, so it leaves no room below it.
   const columns = cells.map((cell, i) => columnOf(cell, i === 0, metrics, button ? 0 : slots[i]!));
@@ -108,7 +108,7 @@ export function layOutRow(cells: readonly LevelCell[], style: LevelStyle): Execu
 function signItems(relation: DrawnRelation, width: number, height: number): readonly Item[] {
   const middle = { x: width / 2 - 1, y: height / 2 };
   const frame = box(middle, width - 2 * AIR, LINK_HEIGHT, 5, 'link');
-  const { items } = relationBlock(relation, 'full', width, height);
+  const { items } = relationBlock(relation, SIZES.full, width, height);
   return relation.kind === 'similar' ? [frame, ...items] : items;
 }
 

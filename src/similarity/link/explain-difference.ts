@@ -6,7 +6,6 @@ import type {
 import type { Execution } from '../../kernel/model/execution.js';
 import type { MessageSlot } from '../../model/failures/delivery.js';
 import { omittedBy } from '../../model/failures/omissions.js';
-import { plural } from '../../support/text/count.js';
 import { type Names, processName, valueName } from '../../support/text/names.js';
 
 /*
@@ -113,19 +112,11 @@ export function sideName(side: Side | 'both'): string {
 
 /**
  * How a process fails in either execution, as a phrase that follows its name: `crashes in the
- * second execution`. Empty if it is correct. The verbs agree with `subjects`, the number of
- * processes described.
+ * second execution`. Empty if it is correct.
  */
-export function faultyText(
-  process: number,
-  first: Execution,
-  second: Execution,
-  subjects = 1,
-): string {
-  const [one, two] = [
-    failingText(process, first, subjects),
-    failingText(process, second, subjects),
-  ];
+export function faultyText(process: number, first: Execution, second: Execution): string {
+  const one = failingText(process, first);
+  const two = failingText(process, second);
   if (one === two) return one === '' ? '' : `${one} in ${sideName('both')}`;
   const sides = [
     one === '' ? [] : [`${one} in ${sideName('first')}`],
@@ -135,17 +126,13 @@ export function faultyText(
 }
 
 /** What a process omits, such as `omits to send and to receive`. Empty if it omits nothing. */
-export function omittingText(process: number, execution: Execution, subjects = 1): string {
+export function omittingText(process: number, execution: Execution): string {
   const kinds = omittedBy(process, execution);
-  return kinds.length === 0
-    ? ''
-    : `${plural(subjects, 'omits', 'omit')} to ${kinds.join(' and to ')}`;
+  return kinds.length === 0 ? '' : `omits to ${kinds.join(' and to ')}`;
 }
 
-function failingText(process: number, execution: Execution, subjects: number): string {
+function failingText(process: number, execution: Execution): string {
   const hasCrashed = execution.crashes.some((it) => it.process === process);
-  const crash = hasCrashed ? plural(subjects, 'crashes', 'crash') : '';
-  return [crash, omittingText(process, execution, subjects)]
-    .filter((words) => words !== '')
-    .join(' and ');
+  const crash = hasCrashed ? 'crashes' : '';
+  return [crash, omittingText(process, execution)].filter((words) => words !== '').join(' and ');
 }

@@ -130,7 +130,7 @@ test('a message that is lost in only one of two executions is marked in both', (
     [...marked].map((m) => `p${of.messages[m]!.from}→p${of.messages[m]!.to}`);
   expect(named(changes(first, second).messages, first)).toEqual(['p0→p2']);
   expect(named(changes(second, first).messages, second)).toEqual(['p0→p2']);
-  expect(changes(first, second).crashes.size).toBe(0);
+  expect(changes(first, second).faults.size).toBe(0);
   expect([...changes(first, run('1000 p0@1-p3', 1)).values]).toEqual([0]);
 });
 
@@ -141,10 +141,10 @@ test('a change in which message is omitted, or by which process, is marked', () 
     run('0000 p0!1-', 1),
   ];
   const marked = (one: typeof sender, other: typeof sender) => {
-    const { messages, omitters = new Set() } = changes(one, other);
+    const { messages, faults } = changes(one, other);
     return [
       [...messages].map((m) => `p${one.messages[m]!.from}→p${one.messages[m]!.to}`),
-      [...omitters],
+      [...faults],
     ];
   };
   expect(marked(sender, receiver)).toEqual([[], [0, 3]]);

@@ -59,11 +59,6 @@ export class QuotientSearch {
     this.one = states.unanimous(1);
   }
 
-  /** The number of views reached, up to renaming. */
-  get reached(): number {
-    return this.#tail;
-  }
-
   /** The length of a shortest chain, once it has been found. */
   get shortest(): number | undefined {
     // By symmetry, all views of α^n have the same distance.

@@ -24,7 +24,7 @@ export function stageDiagram(run: Run, { kept, orphan }: RollbackStage): Diagram
 /** A cut through a run. Kept events are highlighted, and undone events are dimmed. */
 export function cutDiagram(run: Run, kept: Prefix, marked: readonly number[]): Diagram {
   const none = new Set<number>();
-  const changes = { values: none, messages: new Set(marked), crashes: none };
+  const changes = { values: none, messages: new Set(marked), faults: none };
   return diagram(run, { kept, changes });
 }
 
