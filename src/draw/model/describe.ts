@@ -7,6 +7,7 @@ import { groupBy } from '../../support/collections/groups.js';
 import { count } from '../../support/text/count.js';
 import { list } from '../../support/text/list.js';
 import { DEFAULT_NAMES, type Names, processName, valueName } from '../../support/text/names.js';
+import type { Diagram } from './diagram.js';
 
 /** More processes than this are counted, not listed. */
 const MAX_LISTED = 6;
@@ -157,14 +158,6 @@ function omissionSentence(omissions: readonly Omission[], names: Names): string 
   return `${name} ${omissionText([kind])} ${direction} ${peers} in round ${round}.`;
 }
 
-/** What a process omits. `changed` is set if it omits something else in the other execution. */
-export interface ShownOmissions {
-  readonly kinds: readonly OmissionKind[];
-  readonly changed: boolean;
-  /** Whether the process's omissions hide a change from the other processes. */
-  readonly hides?: boolean | undefined;
-}
-
 /** `omits to send and to receive`, or `correct` if there are no omissions. */
 export function omissionText(kinds: readonly OmissionKind[]): string {
   return kinds.length === 0
@@ -173,14 +166,7 @@ export function omissionText(kinds: readonly OmissionKind[]): string {
 }
 
 /** Legend entries for the symbols that follow process names in the diagrams. */
-export function omissionLegend(
-  diagrams: readonly {
-    readonly rows: readonly {
-      readonly omits?: ShownOmissions | undefined;
-      readonly isByzantine?: boolean | undefined;
-    }[];
-  }[],
-): readonly string[] {
+export function omissionLegend(diagrams: readonly Diagram[]): readonly string[] {
   const kinds = new Set(
     diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits?.kinds ?? [])),
   );

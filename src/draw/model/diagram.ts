@@ -7,8 +7,6 @@ import { FORGERY_SIGN } from '../../model/notation/forgery-notation.js';
 import type { ForcedDecision } from '../../similarity/chain/forced-decision.js';
 import { itemAt } from '../../support/collections/item-at.js';
 import type { Changes } from './changes.js';
-import { isCrashAtStart } from './crash-at-start.js';
-import type { ShownOmissions } from './describe.js';
 import { type Column, type Grid, grid, type Spot } from './grid.js';
 
 /**
@@ -43,6 +41,14 @@ export interface Row {
   readonly isWitness?: readonly [left: boolean, right: boolean] | undefined;
   /** Whether to draw an ellipsis below the line. */
   readonly dots?: boolean | undefined;
+}
+
+/** What a process omits. `changed` is set if it omits something else in the other execution. */
+export interface ShownOmissions {
+  readonly kinds: readonly OmissionKind[];
+  readonly changed: boolean;
+  /** Whether the process's omissions hide a change from the other processes. */
+  readonly hides?: boolean | undefined;
 }
 
 /** The process name, followed by the symbols for its omissions or for being Byzantine. */
@@ -165,6 +171,21 @@ export interface Diagram {
   readonly isSigned?: boolean | undefined;
   /** What the diagram leaves out. */
   readonly notes: readonly string[];
+}
+
+/**
+ * Whether a crash is drawn at the start of its round, given the fates of all the messages that the
+ * process sends in that round. It is if none of them reaches a running process, so a cross without
+ * arrows needs no explanation. Any other crash is drawn after its arrows have left.
+ */
+export function isCrashAtStart(fates: readonly Fate[]): boolean {
+  return !fates.includes('received');
+}
+
+/** Whether a crash is drawn at the start of this spot's round, on this spot's line. */
+export function hasCrashAtStart({ rows }: Diagram, { row, column }: Omit<Spot, 'side'>): boolean {
+  const { crash, crashesAtStart = false } = rows[row] ?? {};
+  return crashesAtStart && typeof crash === 'object' && crash.column === column;
 }
 
 /**

@@ -2,12 +2,12 @@ import type { Model } from '../../kernel/model/model.js';
 import type { CausalPast } from '../../model/causal-past.js';
 import type { ComparedExecution, Comparison } from '../../similarity/link/comparison.js';
 import { type LinkMarks, messageNumber } from '../../similarity/link/link-marks.js';
-import { isCrashAtStart } from './crash-at-start.js';
 import {
   type Arrow,
   type Diagram,
   type Emphasis,
   gapNotes,
+  isCrashAtStart,
   type Mark,
   type Row,
 } from './diagram.js';

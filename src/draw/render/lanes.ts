@@ -2,8 +2,7 @@ import stringWidth from 'fast-string-width';
 import { axisOf, isBoxed } from '../layout/diagram/axes/axis-of.js';
 import { boxLines } from '../layout/diagram/step-box.js';
 import { axisKindOf } from '../model/axis-kind.js';
-import { hasCrashAtStart } from '../model/crash-at-start.js';
-import type { Arrow, Diagram, Mark } from '../model/diagram.js';
+import { type Arrow, type Diagram, hasCrashAtStart, type Mark } from '../model/diagram.js';
 import type { Spot } from '../model/grid.js';
 
 /**

@@ -1,9 +1,15 @@
 import { isFault } from '../../model/failures/omissions.js';
 import { isBoxed } from '../layout/diagram/axes/axis-of.js';
-import { hasCrashAtStart } from '../model/crash-at-start.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionText } from '../model/describe.js';
-import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
+import {
+  type Arrow,
+  type Diagram,
+  forgedWords,
+  hasCrashAtStart,
+  type Mark,
+  type Row,
+} from '../model/diagram.js';
 import type { Column } from '../model/grid.js';
 import { plainLabel } from '../model/label-parts.js';
 import { MARK_NAMES } from '../model/mark-names.js';

@@ -5,10 +5,9 @@ import { box, group, text } from '../layout/items.js';
 import { frameRole, PEN_BOX, penBox } from './answer-fields.js';
 import { titleBlock } from './cell-title.js';
 import { signItems } from './link-items.js';
-import type { TableCell } from './table.js';
+import type { TableCell, TableLine } from './table.js';
 import { gapCentre, leftOf, NAME_GAP, type TableGrid } from './table-grid.js';
 import { framedDiagram, geometryOf, processNames } from './table-line.js';
-import type { TableLine } from './wrap-rows.js';
 
 /** The space between two boxes, which is less only for the narrowest cells. */
 const BOX_GAP = 10;

@@ -1,12 +1,5 @@
 import { itemAt } from '../../support/collections/item-at.js';
-import type { TableRow } from './table.js';
-
-/** Cells of a question that are side by side. */
-interface QuestionLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
-  readonly headings: readonly [];
-  /** Whether the first cell repeats the last one of the line above. */
-  readonly isContinued: boolean;
-}
+import type { TableLine, TableRow } from './table.js';
 
 /**
  * Wraps a row of a question. A line of a chain starts with the last execution of the one above, so
@@ -17,7 +10,7 @@ export function questionLines(
   row: TableRow,
   capacity: number,
   isContinued: boolean,
-): readonly QuestionLine[] {
+): readonly TableLine[] {
   const { role, cells, isWordless = false } = row;
   const isChain = cells.some((cell) => cell.relation);
   const column = row.column + cells.length <= capacity ? row.column : 0;

@@ -1,11 +1,10 @@
 import { row, stack } from '../layout/arrange.js';
 import type { Block } from '../layout/figure.js';
 import type { SheetOptions } from '../layout/lay-out-picture.js';
-import { type ChainTable, sentenceOf, type TableRow } from './table.js';
+import { type ChainTable, sentenceOf, type TableLine, type TableRow } from './table.js';
 import type { TableGrid } from './table-grid.js';
 import { legendBlocks } from './table-legend.js';
 import { framedParagraph, paragraph } from './table-prose.js';
-import type { TableLine } from './wrap-rows.js';
 
 /* The paragraphs around the rows of a question. */
 

@@ -4,11 +4,11 @@ import type { Block, Item } from '../layout/figure.js';
 import { group, line, text } from '../layout/items.js';
 import { proseLines, proseWidth } from './prose-width.js';
 import { spelledLineBlock } from './spelled-line.js';
-import type { TableRow } from './table.js';
+import type { TableLine, TableRow } from './table.js';
 import { leftOf, type TableGrid, TIGHT } from './table-grid.js';
 import { lineBlock, roundsBlocks } from './table-line.js';
 import { framedParagraph, listItem, paragraph } from './table-prose.js';
-import type { TableLine, WrappedRow } from './wrap-rows.js';
+import type { WrappedRow } from './wrap-rows.js';
 
 export interface RowOptions {
   readonly grid: TableGrid;

@@ -6,10 +6,9 @@ import { group } from '../layout/items.js';
 import { relationBlock, slotWidth } from '../layout/picture-rows.js';
 import { titleBlock } from './cell-title.js';
 import { blankBlock } from './link-items.js';
-import type { TableCell } from './table.js';
+import type { TableCell, TableLine } from './table.js';
 import { leftOf, NAME_GAP, type TableGrid } from './table-grid.js';
 import { framedDiagram, geometryOf, processNames, roundsBlocks } from './table-line.js';
-import type { TableLine } from './wrap-rows.js';
 
 /** The space between a name and a link before zooming, if the line has room for it. */
 const LINK_GAP = 26;

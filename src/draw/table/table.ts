@@ -133,6 +133,21 @@ export interface TableCell extends PictureCell {
   readonly outcome?: (TableWords & { readonly isContradiction: boolean }) | undefined;
 }
 
+/** The cells of a row that are side by side. */
+export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
+  readonly headings: readonly TableHeading[];
+  /** In a question, whether the first cell repeats the last one of the line above. */
+  readonly isContinued?: boolean;
+  /** Whether its links are spelled out above the frames, because one is not between two frames. */
+  readonly isSpelled?: boolean;
+}
+
+/** What the steps between the columns `from` and `to` do. */
+export interface TableHeading extends TableWords {
+  readonly from: number;
+  readonly to: number;
+}
+
 export function tableWords(solution: string, shown = solution): TableWords {
   return { solution, shown };
 }
@@ -142,11 +157,7 @@ export function fitsBox(answer: string): boolean {
   return answer.replace(/\bp\d\b/g, 'p').length <= 8;
 }
 
-type TableProse = Pick<
-  Table,
-  'kind' | 'lead' | 'cellNote' | 'notes' | 'definitions' | 'task' | 'otherAnswers'
-> &
-  Pick<ChainTable, 'question'>;
+type TableProse = Omit<Table, 'description'> & Pick<ChainTable, 'question'>;
 
 /** The paragraphs that a reader needs first. Those of a proof include the notes. */
 export function openingOf(table: TableProse): readonly string[] {

@@ -1,7 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { groupBy } from '../../support/collections/groups.js';
-import { hasCrashAtStart } from '../model/crash-at-start.js';
-import { type Arrow, type Diagram, type Row, rowName } from '../model/diagram.js';
+import { type Arrow, type Diagram, hasCrashAtStart, type Row, rowName } from '../model/diagram.js';
 import type { Glyphs } from '../render/glyphs.js';
 
 /* An execution as text, with one short line for each process and one lane for each sender. */

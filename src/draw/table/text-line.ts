@@ -6,9 +6,9 @@ import { Canvas } from '../render/canvas.js';
 import type { Glyphs } from '../render/glyphs.js';
 import { wordsOf, wrapped } from '../render/text.js';
 import { TextDiagram } from '../render/text-diagram.js';
-import type { TableCell, TableRow } from './table.js';
+import type { TableCell, TableLine, TableRow } from './table.js';
 import { type CellShape, cellShape, roundNumbers, textCell } from './text-cell.js';
-import { columnCount, type TableLine, wrapRows } from './wrap-rows.js';
+import { columnCount, wrapRows } from './wrap-rows.js';
 
 /** The widths, in columns of the terminal, that all cells share. */
 export interface TextGrid {

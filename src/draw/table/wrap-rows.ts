@@ -4,27 +4,13 @@ import {
   type ChainTable,
   type ProofTable,
   type TableCell,
+  type TableHeading,
+  type TableLine,
   type TableRow,
-  type TableWords,
   tableWords,
   withoutStep,
 } from './table.js';
 import { withViews } from './table-picture.js';
-
-/** The cells of a row that are side by side. */
-export interface TableLine extends Pick<TableRow, 'role' | 'column' | 'cells' | 'isWordless'> {
-  readonly headings: readonly TableHeading[];
-  /** In a question, whether the first cell repeats the last one of the line above. */
-  readonly isContinued?: boolean;
-  /** Whether its links are spelled out above the frames, because one is not between two frames. */
-  readonly isSpelled?: boolean;
-}
-
-/** What the steps between the columns `from` and `to` do. */
-interface TableHeading extends TableWords {
-  readonly from: number;
-  readonly to: number;
-}
 
 export interface WrappedRow extends TableRow {
   readonly lines: readonly TableLine[];

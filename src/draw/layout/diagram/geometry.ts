@@ -1,8 +1,14 @@
 import { groupBy } from '../../../support/collections/groups.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import { hasRoundNumbers } from '../../model/axis-kind.js';
-import { hasCrashAtStart } from '../../model/crash-at-start.js';
-import { type Arrow, type Diagram, discOf, type Mark, rowName } from '../../model/diagram.js';
+import {
+  type Arrow,
+  type Diagram,
+  discOf,
+  hasCrashAtStart,
+  type Mark,
+  rowName,
+} from '../../model/diagram.js';
 import type { Spot } from '../../model/grid.js';
 import { measure } from '../../model/label.js';
 import type { CentredBox, Point } from '../figure.js';

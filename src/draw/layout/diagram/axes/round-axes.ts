@@ -1,6 +1,5 @@
 import { itemAt } from '../../../../support/collections/item-at.js';
-import { hasCrashAtStart } from '../../../model/crash-at-start.js';
-import type { Arrow, Diagram } from '../../../model/diagram.js';
+import { type Arrow, type Diagram, hasCrashAtStart } from '../../../model/diagram.js';
 import type { Spot } from '../../../model/grid.js';
 import { measure } from '../../../model/label.js';
 import { CROSS_ROOM } from '../crash-place.js';
