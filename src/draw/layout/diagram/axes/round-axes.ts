@@ -8,32 +8,13 @@ import type { Metrics } from '../metrics.js';
 import { type CellRound, earlyBars } from './cell-bars.js';
 import { type BarPlace, barPlace } from './loss-bar.js';
 import { decisionWidth, fullBarRadius, lastMarks, textOverhang } from './mark-widths.js';
-import { axisWithoutBoxes, type LossBar, type TimeAxis } from './time-axis.js';
+import { axisWithoutBoxes, type LossBar, type PlacedColumns, type TimeAxis } from './time-axis.js';
 
 /** All rounds are equally wide. Their messages leave at the left edge and arrive at the right. */
-export const ROUND_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, rowHeight) => {
-  const rounds = new Rounds(diagram, metrics, left, rowHeight);
-  return {
-    edges: rounds.edges,
-    overhang: textOverhang(diagram, metrics),
-    middleOf: (column) => rounds.middleOf(column),
-    crashOffset: (at) => rounds.crashOffset(at),
-    lossBar: ({ column }) => rounds.barBeforeArrowheads(column),
-  };
-});
+export const ROUND_AXIS: TimeAxis = axisWithoutBoxes((...layout) => new Rounds(...layout));
 
 /** A table's cell has narrow rounds with few arrows, so it draws losses late. */
-export const CELL_AXIS: TimeAxis = axisWithoutBoxes((diagram, metrics, left, rowHeight) => {
-  const rounds = new Rounds(diagram, metrics, left, rowHeight);
-  const decisions = lastMarks(diagram).filter((mark) => mark.text);
-  return {
-    edges: rounds.edges,
-    overhang: Math.max(0, ...decisions.map((mark) => decisionWidth(diagram, mark, metrics))),
-    middleOf: (column) => rounds.middleOf(column),
-    crashOffset: (at) => rounds.crashOffset(at),
-    lossBar: (to) => rounds.lateBar(to),
-  };
-});
+export const CELL_AXIS: TimeAxis = axisWithoutBoxes((...layout) => new CellRounds(...layout));
 
 /** Returns how far inside the edges of a round its messages leave and arrive. */
 export function roundInset({ dot }: Metrics): number {
@@ -44,10 +25,8 @@ export function roundInset({ dot }: Metrics): number {
 const BOUNDARY_OFFSET = 0.8;
 
 /** The columns of both axes: rounds, and gaps for the rounds that are left out. */
-class Rounds {
+class Rounds implements PlacedColumns {
   readonly edges: number[];
-  /** For each round, the bars that stop short of an arrowhead. */
-  readonly #earlyBars = new Map<number, ReadonlyMap<number, BarPlace>>();
 
   constructor(
     readonly diagram: Diagram,
@@ -60,6 +39,10 @@ class Rounds {
     for (const { kind } of diagram.columns) {
       this.edges.push(itemAt(this.edges, -1) + (kind === 'gap' ? metrics.gap : roundWidth));
     }
+  }
+
+  get overhang(): number {
+    return textOverhang(this.diagram, this.metrics);
   }
 
   /** Returns a column's width, which is 0 in a diagram without rounds. */
@@ -97,7 +80,7 @@ class Rounds {
     const { diagram, metrics, rowHeight } = this;
     const { cross } = metrics;
     const { departure, arrival } = this.messageEnds(at.column);
-    const bar = this.barBeforeArrowheads(at.column).x;
+    const bar = this.barAt(at.column, this.usualBarPlace(at.column)).x;
 
     // The latest offset at which the cross is clear of each arrow that passes its line.
     const room = 1.01 * CROSS_ROOM.usual * cross;
@@ -115,16 +98,38 @@ class Rounds {
   }
 
   /** Returns a bar in a gap between the arrows. */
-  barBeforeArrowheads(column: number): LossBar {
-    return this.#barAt(column, this.#usualBarPlace(column));
+  lossBar({ column }: Spot): LossBar {
+    return this.barAt(column, this.usualBarPlace(column));
+  }
+
+  protected usualBarPlace(column: number): BarPlace {
+    const { departure, arrival } = this.messageEnds(column);
+    return barPlace(this.diagram.rows.length, this.rowHeight, arrival - departure);
+  }
+
+  /** A bar covers at most 62% of the way to the nearest arrow. */
+  protected barAt(column: number, { offset, clearance }: BarPlace): LossBar {
+    const radius = Math.min(fullBarRadius(this.metrics), 0.62 * clearance);
+    return { x: this.messageEnds(column).arrival - offset, radius };
+  }
+}
+
+class CellRounds extends Rounds {
+  /** For each round, the bars that stop short of an arrowhead. */
+  readonly #earlyBars = new Map<number, ReadonlyMap<number, BarPlace>>();
+
+  override get overhang(): number {
+    const { diagram, metrics } = this;
+    const decisions = lastMarks(diagram).filter((mark) => mark.text);
+    return Math.max(0, ...decisions.map((mark) => decisionWidth(diagram, mark, metrics)));
   }
 
   /** Returns a bar at the end of its round, or before the arrowheads if there are any. */
-  lateBar({ row, column }: Spot): LossBar {
+  override lossBar({ row, column }: Spot): LossBar {
     const bars = this.#earlyBars.get(column) ?? earlyBars(this.#cellRound(column));
     this.#earlyBars.set(column, bars);
     const atEnd = { offset: this.#lateOffset(column), clearance: Number.POSITIVE_INFINITY };
-    return this.#barAt(column, bars.get(row) ?? atEnd);
+    return this.barAt(column, bars.get(row) ?? atEnd);
   }
 
   /** Returns how far a bar at the end of a round is from the point of arrival. */
@@ -142,19 +147,8 @@ class Rounds {
     const crashes = diagram.rows.map((_, row): Spot => ({ row, column, side: 'start' }));
     const delays = crashes.map((at) => (hasCrashAtStart(diagram, at) ? this.crashOffset(at) : 0));
     const startOf = ({ from }: Arrow): number => width - itemAt(delays, from.row);
-    const usual = this.#usualBarPlace(column);
+    const usual = this.usualBarPlace(column);
     return { arrows, width, rowHeight, usual, lateOffset: this.#lateOffset(column), startOf };
-  }
-
-  #usualBarPlace(column: number): BarPlace {
-    const { departure, arrival } = this.messageEnds(column);
-    return barPlace(this.diagram.rows.length, this.rowHeight, arrival - departure);
-  }
-
-  /** A bar covers at most 62% of the way to the nearest arrow. */
-  #barAt(column: number, { offset, clearance }: BarPlace): LossBar {
-    const radius = Math.min(fullBarRadius(this.metrics), 0.62 * clearance);
-    return { x: this.messageEnds(column).arrival - offset, radius };
   }
 }
 
