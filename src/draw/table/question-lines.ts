@@ -30,14 +30,14 @@ export function questionLines(
   });
 }
 
-/** The positions of a line's first and last cell. */
-interface LineSpan {
+/** The positions of the first and last execution in a row, or in one of its lines. */
+export interface RowSpan {
   readonly start: number;
   readonly end: number;
 }
 
 /** Spreads executions without links evenly over the fewest lines. */
-function listSpans(count: number, capacity: number): readonly LineSpan[] {
+function listSpans(count: number, capacity: number): readonly RowSpan[] {
   const lines = Math.ceil(count / capacity);
   const startOf = (line: number): number => Math.floor((line * count) / lines);
   return Array.from({ length: lines }, (_, i) => ({ start: startOf(i), end: startOf(i + 1) - 1 }));
@@ -56,7 +56,7 @@ interface Wrapping {
  * only if it must, because students draw a blank only once.
  * @param blanks for each execution, whether it is blank
  */
-export function chainSpans(blanks: readonly boolean[], capacity: number): readonly LineSpan[] {
+export function chainSpans(blanks: readonly boolean[], capacity: number): readonly RowSpan[] {
   const last = blanks.length - 1;
   const bestFrom: Wrapping[] = [];
   bestFrom[last] = { end: last, costs: [0, 0, 0] };
@@ -77,7 +77,7 @@ export function chainSpans(blanks: readonly boolean[], capacity: number): readon
     bestFrom[start] = itemAt(wrappings.toSorted(byCosts), 0);
   }
 
-  const spans: LineSpan[] = [];
+  const spans: RowSpan[] = [];
   let start = 0;
   do {
     const { end } = itemAt(bestFrom, start);

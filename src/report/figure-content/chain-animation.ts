@@ -22,7 +22,7 @@ export function chainAnimation(listed: Excerpt, options: TableOptions): ChainAni
   const { model, isSketch } = excerpt;
   const decided = chainDecisions(excerpt, options);
   const { decisions, reasoning, conclusion, contradiction: shown = [0, 0] } = decided;
-  const steps = runToEnd(chainSteps(excerpt, decided, options));
+  const steps = runToEnd(chainSteps(excerpt, options, decided));
   const { opening, links, closing } = chainScenes(excerpt, steps, decided, options);
   const kind = isSketch ? 'sketch' : 'chain';
   const title = `An animated ${kind} of ${count(steps.length, 'execution')}`;

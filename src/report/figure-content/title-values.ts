@@ -1,14 +1,12 @@
-import type { Execution, Model } from '../../kernel/index.js';
+import type { Model } from '../../kernel/index.js';
 import { type IndexSum, modelValues, variablesOf } from '../../model/notation/index-expression.js';
 import { textbookNameIn } from '../../model/notation/parse.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
+import type { NumberedStep } from '../../similarity/chain/excerpt.js';
 import { list } from '../../support/text/list.js';
 import type { Names } from '../../support/text/names.js';
 
-interface TitledExecution {
-  readonly name: string | undefined;
-  readonly execution: Execution;
-}
+type TitledExecution = Pick<NumberedStep, 'name' | 'execution'>;
 
 /**
  * The values for which titles such as α_j^i are the names of their executions, so that a reader can

@@ -1,3 +1,4 @@
+import type { RowSpan } from '../../../draw/table/question-lines.js';
 import type { ChainTable, TableRow } from '../../../draw/table/table.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
@@ -15,7 +16,7 @@ import {
   type PlannedStep,
   type TableOptions,
 } from './planned-row.js';
-import { filledSpans, type RowSpan, type TurnSpan, turnSpans, usualCapacity } from './row-spans.js';
+import { filledSpans, type TurnSpan, turnSpans, usualCapacity } from './row-spans.js';
 import { tableRow } from './table-row.js';
 
 /**

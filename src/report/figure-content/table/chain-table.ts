@@ -27,7 +27,7 @@ import type { TableOptions } from './planned-row.js';
  */
 export function* chainTable(excerpt: Excerpt, options: TableOptions): Work<ChainTable> {
   const decided = shownDecisions(excerpt, options);
-  const steps = yield* chainSteps(excerpt, decided, options);
+  const steps = yield* chainSteps(excerpt, options, decided);
   const { rows, rowsWithin } = yield* chainRows(excerpt, steps, options);
 
   const { reasoning, conclusion } = decided;

@@ -47,8 +47,7 @@ export function mustRuleOutCopies(
     if (hasGap || isOpen(first) || isOpen(second)) {
       return true;
     }
-    const { comparisons } = compare(model, first.execution, second.execution);
-    return comparisons.some(({ witness }) => witness);
+    return compare(model, first.execution, second.execution).witnesses.length > 0;
   });
 }
 

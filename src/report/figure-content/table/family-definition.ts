@@ -28,10 +28,9 @@ export function familyDefinition(
     );
   }
 
-  const titled = members.map(({ name = '', execution }) => ({ title: name, execution }));
   // A built-in family's sentence would use names to which the author has given another meaning.
   const all = definitions?.isOwn(family)
-    ? equationsFor(titled, scope).map(mathematics)
+    ? equationsFor(members, scope).map(mathematics)
     : members.map((member) => notationLine(member, { first: definitions?.first }));
   const equations = all.length > MAX_EQUATIONS ? [...all.slice(0, 2), '…', ...all.slice(-1)] : all;
   const renumbering = renumberingText(definitions?.first ?? 0, names) ?? [];

@@ -25,11 +25,7 @@ export function* familyTable(
   options: TableOptions,
 ): Work<ChainTable> {
   const { model } = excerpt;
-  const members = yield* chainSteps(
-    excerpt,
-    chainDecisions(excerpt, { decisions: false }),
-    options,
-  );
+  const members = yield* chainSteps(excerpt, options);
   const hasFailures = members.some(({ execution }) => !isFailureFree(execution));
 
   const steps = members.map((member, i): PlannedStep => {

@@ -1,4 +1,4 @@
-import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.js';
+import type { TableCell, TableRow } from '../../../draw/table/table.js';
 import type { Model } from '../../../kernel/index.js';
 import { list } from '../../../support/text/list.js';
 import { hides, isBlank } from '../hidden-parts.js';
@@ -126,18 +126,4 @@ export function otherExecutions(
     mustRuleOutCopies(steps, scope, options) && NO_COPIES,
   ];
   return sentences.filter(Boolean).join('. ');
-}
-
-/** Adds a task, or the words of a key, to a table and to its versions for slides and for text. */
-export function withInstructions(
-  table: ChainTable,
-  instructions: Pick<ChainTable, 'task' | 'otherAnswers'>,
-): ChainTable {
-  const { scenes, inText } = table;
-  const instructed = <Version>(version: Version): Version => ({ ...version, ...instructions });
-  return {
-    ...instructed(table),
-    scenes: scenes && (() => instructed(scenes())),
-    inText: inText && (() => instructed(inText())),
-  };
 }

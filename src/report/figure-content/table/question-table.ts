@@ -4,7 +4,6 @@ import type { ChainTable, TableCell, TableRow } from '../../../draw/table/table.
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
 import { itemAt } from '../../../support/collections/item-at.js';
 import type { Work } from '../../../support/work.js';
-import { chainDecisions } from '../chain-decisions.js';
 import { isMereList } from '../chain-links.js';
 import { hasBlankExecutions, isBlank } from '../hidden-parts.js';
 import { isWordless } from '../wordless.js';
@@ -39,7 +38,7 @@ export function* questionTable(
   { isOneRow }: RowChoice = {},
 ): Work<ChainTable> {
   const asked = { ...options, solution: false, marks: false, isQuestion: true };
-  const steps = yield* chainSteps(excerpt, chainDecisions(excerpt, { decisions: false }), asked);
+  const steps = yield* chainSteps(excerpt, asked);
   const boxes = yield* witnessBoxes(excerpt, options);
 
   const isForDrawing = hasBlankExecutions(options) && steps.length <= MAX_QUESTION_EXECUTIONS;

@@ -1,3 +1,4 @@
+import type { RowSpan } from '../../../draw/table/question-lines.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { isFailureFree } from '../../../model/failures/omissions.js';
 import type { Excerpt } from '../../../similarity/chain/excerpt.js';
@@ -5,12 +6,6 @@ import { groupBy } from '../../../support/collections/groups.js';
 import { type Broadcast, BroadcastSet, failingIn, isSilent } from './drawn-senders.js';
 
 /* Finds the rows of a chain from its executions alone, so that any chain gets a table. */
-
-/** The positions in the excerpt of a row's first and last execution. */
-export interface RowSpan {
-  readonly start: number;
-  readonly end: number;
-}
 
 /** A row that leads from one failure-free execution to the next, in a single round. */
 export interface TurnSpan extends RowSpan {

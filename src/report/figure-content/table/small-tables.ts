@@ -96,9 +96,7 @@ export function endsTable(excerpt: Excerpt, options: TableOptions): ChainTable {
 /** An excerpt's first and last execution, with their titles but without decisions. */
 function endsOf(excerpt: Excerpt, options: TableOptions): StepPair {
   const ends = { ...excerpt, steps: [excerpt.steps[0]!, excerpt.steps.at(-1)!] };
-  const [first, last] = runToEnd(
-    chainSteps(ends, chainDecisions(ends, { decisions: false }), options),
-  );
+  const [first, last] = runToEnd(chainSteps(ends, options));
   return [first!, last!];
 }
 

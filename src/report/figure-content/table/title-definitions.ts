@@ -24,12 +24,11 @@ export function titleDefinitions(
     return '';
   }
 
-  const titled = steps.map(({ name = '', execution }) => ({ title: name, execution }));
-  const defined = titled.filter(({ title }) => isDefinedName(title, scope));
+  const defined = steps.filter(({ name = '' }) => isDefinedName(name, scope));
   const equations = equationsFor(defined, scope);
 
   const usesTextbook = !redefinesTextbookNames(scope.definitions);
-  const allText = [...titled.map(({ title }) => title), ...equations].join(' ');
+  const allText = [...steps.map(({ name = '' }) => name), ...equations].join(' ');
   const textbook = usesTextbook ? textbookDefinitions(allText, scope.model, names) : [];
   if (equations.length === 0) {
     return textbook.join(' ');
@@ -54,10 +53,10 @@ export function isDefinedName(title: string, { definitions }: NameScope): boolea
  * conditions, so a name that is defined by cases is equated with its execution instead.
  */
 export function equationsFor(
-  titled: readonly (Pick<PlannedStep, 'execution'> & { readonly title: string })[],
+  steps: readonly Pick<PlannedStep, 'name' | 'execution'>[],
   scope: NameScope,
 ): readonly string[] {
-  const equations = titled.flatMap(({ title, execution }) => {
+  const equations = steps.flatMap(({ name: title = '', execution }) => {
     const needed = definitionsBehind(title, scope);
     const hasCases = needed.some(
       (one) =>

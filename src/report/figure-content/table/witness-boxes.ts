@@ -70,8 +70,7 @@ export function witnessNames(
   after: Pick<PlannedStep, 'execution'>,
   { names = DEFAULT_NAMES }: TableOptions,
 ): readonly string[] {
-  const { comparisons } = compare(model, before.execution, after.execution);
-  const witnesses = comparisons.filter(({ witness }) => witness);
-  const named = witnesses.map(({ process }) => processName(names, process));
+  const { witnesses } = compare(model, before.execution, after.execution);
+  const named = witnesses.map((process) => processName(names, process));
   return named.length > 0 ? named : ['none'];
 }
