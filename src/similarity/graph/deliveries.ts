@@ -35,16 +35,13 @@ export class Deliveries {
    * @throws LimitReached if there are too many, since each leads to a distinct state
    */
   each(faulty: number, stopped: number, isLast: boolean): readonly Delivery[] {
-    return cached(
-      this.#deliveries,
-      { n: this.model.n, f: this.model.f, faulty, stopped, isLast },
-      () => {
-        const ways = this.ways(faulty, stopped, isLast);
-        if (ways.reduce((sum, it) => sum + deliveryCount(it), 0) > this.limit)
-          throw new LimitReached();
-        return ways.flatMap(deliveriesOf);
-      },
-    );
+    const { n, f } = this.model;
+    return cached(this.#deliveries, { n, f, faulty, stopped, isLast }, () => {
+      const ways = this.ways(faulty, stopped, isLast);
+      if (ways.reduce((sum, it) => sum + deliveryCount(it), 0) > this.limit)
+        throw new LimitReached();
+      return ways.flatMap(deliveriesOf);
+    });
   }
 }
 

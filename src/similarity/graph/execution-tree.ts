@@ -226,18 +226,10 @@ export function situationOf({ states }: Level, state: number): [faulty: number, 
 
 /** The first execution that was found to have this facet. */
 export function historyOf(tree: ExecutionTree, facet: number): History {
-  const { model, levels, facets } = tree;
-  if (model.rounds === 0) return pastOf(tree, 0, facet);
-  const parent = facets.parents[facet]!;
-  const ways = tree.deliveries.each(...situationOf(levels.at(-1)!, parent), true);
-  const { inputs, rounds } = pastOf(tree, model.rounds - 1, parent);
-  return { inputs, rounds: [...rounds, ways[facets.deliveries[facet]!]!] };
+  return pastOf({ ...tree, levels: [...tree.levels, tree.facets] }, tree.model.rounds, facet);
 }
 
-/**
- * The first execution found that leads to this state after `round`, which must not be the last
- * round.
- */
+/** The first execution found that leads to this state after `round`. */
 export function pastOf(
   { model, deliveries, levels }: StateTree,
   round: number,
@@ -247,7 +239,7 @@ export function pastOf(
   let now = state;
   for (let k = round; k > 0; k--) {
     const parent = levels[k]!.parents[now]!;
-    const ways = deliveries.each(...situationOf(levels[k - 1]!, parent), false);
+    const ways = deliveries.each(...situationOf(levels[k - 1]!, parent), k === model.rounds);
     rounds.unshift(ways[levels[k]!.deliveries[now]!]!);
     now = parent;
   }

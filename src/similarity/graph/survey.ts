@@ -178,7 +178,7 @@ export function* survey(given: Model, options: SurveyOptions = {}): Work<Survey>
     shortestUnanimous: shortest && (yield* scaleProgress(search.shortestUnanimous(), 0.99, 1)),
     eccentricity,
     kept: {
-      states: states.last.largerCount + states.last.minimalCount,
+      states: states.last.sizes.length,
       views: search.distances.length,
     },
   };

@@ -1,3 +1,5 @@
+import { RowOffsets } from '../../support/collections/sparse-rows.js';
+
 /*
  * Finds a shortest chain for a problem, or else an algorithm (docs/more/other-models.md).
  *
@@ -126,19 +128,18 @@ class ViewIndex {
 
   static *of(table: ExecutionTable, viewsIn: ViewsIn): Work<ViewIndex> {
     function* forEachPair(visit: (view: number, execution: number) => void): Work<void> {
-      for (let execution = table.size - 1; execution >= 0; execution--) {
+      for (let execution = 0; execution < table.size; execution++) {
         viewsIn(execution, (view) => visit(view, execution));
         if (execution % 4096 === 0) yield table.count;
       }
     }
-    const starts = new Int32Array(table.views.size + 1);
-    yield* forEachPair((view) => starts[view]!++);
-    for (let view = 1; view < starts.length; view++) starts[view]! += starts[view - 1]!;
-    const executions = new Int32Array(starts.at(-1)!);
+    const places = new RowOffsets(table.views.size);
+    yield* forEachPair((view) => places.count(view));
+    const executions = new Int32Array(places.allocate());
     yield* forEachPair((view, execution) => {
-      executions[--starts[view]!] = execution;
+      executions[places.next(view)] = execution;
     });
-    return new ViewIndex(viewsIn, starts, executions);
+    return new ViewIndex(viewsIn, places.starts, executions);
   }
 
   has(view: number): boolean {

@@ -38,8 +38,8 @@ export function* componentCount(states: States, joined: UnionFind): Work<bigint>
 export function* extentOf({ last, model }: States, joined: UnionFind, state: number): Work<Extent> {
   const component = joined.find(state);
   const counts: bigint[] = new Array(model.n + 1).fill(0n);
-  for (let u = 0; u < last.largerCount + last.minimalCount; u++) {
-    if (u % PROGRESS_INTERVAL === 0) yield u / (last.largerCount + last.minimalCount);
+  for (let u = 0; u < last.sizes.length; u++) {
+    if (u % PROGRESS_INTERVAL === 0) yield u / last.sizes.length;
     if (joined.find(u) === component) counts[last.sizes[u]!]! += BigInt(last.counts?.[u] ?? 1);
   }
   return extent(model.n - model.f, counts);
@@ -61,7 +61,7 @@ export function extent(fewest: number, counts: readonly bigint[]): Extent {
 
 /** Connects each state with the states that result from forgetting one process. */
 export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
-  const sets = new UnionFind(level.largerCount + level.minimalCount);
+  const sets = new UnionFind(level.sizes.length);
   for (let u = 0; u < level.largerCount; u++) {
     if (u % PROGRESS_INTERVAL === 0) yield u / level.largerCount;
     for (let i = level.start[u]!; i < level.start[u + 1]!; i++) sets.union(u, level.targets[i]!);
@@ -76,7 +76,7 @@ export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
 function countIsolated({ model, minSize, last }: States): bigint {
   const counts = stateCounts(model, model.rounds - 1);
   let reached = 0n;
-  for (let u = last.largerCount; u < last.largerCount + last.minimalCount; u++)
+  for (let u = last.largerCount; u < last.sizes.length; u++)
     reached += BigInt(last.counts?.[u] ?? 1);
   return (
     counts[minSize]! - reached + sum(counts.slice(1, minSize)) + (model.f === model.n ? 1n : 0n)
@@ -96,7 +96,7 @@ export function unjoinedComponents(model: Model): bigint {
 function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
   const { last, model } = states;
   const neighbours = new Neighbours(last);
-  const names: (readonly number[] | undefined)[] = new Array(last.largerCount + last.minimalCount);
+  const names: (readonly number[] | undefined)[] = new Array(last.sizes.length);
   // Every renaming fixes α^0 and α^n, so their components count once and need no traversal.
   const ends = new Set([states.unanimous(0), states.unanimous(1)].map((end) => sets.find(end)));
   let [components, done] = [BigInt(ends.size), 0];
@@ -120,7 +120,7 @@ class Neighbours {
   readonly #links: Int32Array;
 
   constructor(readonly level: QuotientLevel) {
-    const places = new RowOffsets(level.largerCount + level.minimalCount);
+    const places = new RowOffsets(level.sizes.length);
     for (const target of level.targets) places.count(target);
     this.#links = new Int32Array(2 * places.allocate());
     for (let t = 0; t < level.largerCount; t++) {

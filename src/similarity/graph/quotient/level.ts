@@ -15,9 +15,8 @@ import { Renamings } from './renamings.js';
  */
 export interface QuotientLevel {
   readonly before: QuotientLevel | undefined;
-  /** The numbers of states with more than the minimum of processes, and with the minimum. */
+  /** The number of states with more than the minimum of processes. */
   readonly largerCount: number;
-  readonly minimalCount: number;
   /** For each state, its number of processes and the index of its stabiliser. */
   readonly sizes: Uint8Array;
   readonly groups: Uint16Array;

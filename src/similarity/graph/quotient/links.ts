@@ -27,7 +27,7 @@ function forgettable(size: number, minSize: number): readonly number[] {
  * Where a move to another view in the same execution ends: the set number `setIndex` is forgotten,
  * and the view belongs to the process with index `place` among those that remain.
  */
-interface ViewMove {
+export interface ViewMove {
   readonly setIndex: number;
   readonly place: number;
 }
@@ -56,7 +56,7 @@ export class Links {
     readonly level: QuotientLevel,
     readonly minSize: number,
   ) {
-    const { largerCount, minimalCount, sizes, renamings } = level;
+    const { largerCount, sizes, renamings } = level;
     const maxSize = sizes.reduce((a, b) => Math.max(a, b), 0);
     this.#sets = Array.from({ length: maxSize + 1 }, (_, size) =>
       size > minSize ? forgettable(size, minSize) : [],
@@ -67,7 +67,7 @@ export class Links {
         this.#severalStart[t]! + this.#sets[sizes[t]!]!.length - 1 - sizes[t]!;
     this.#targets = new Int32Array(this.#severalStart[largerCount]!);
     this.#renamings = renamings && new Int32Array(this.#targets.length);
-    this.#places = new RowOffsets(largerCount + minimalCount);
+    this.#places = new RowOffsets(sizes.length);
     this.uses = this.#places.starts;
     const links = level.targets.length + this.#targets.length;
     this.sources = new Int32Array(links);

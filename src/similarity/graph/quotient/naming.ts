@@ -149,23 +149,15 @@ export function stabilizer(
 ): readonly (readonly number[])[] {
   const level = states.levels[round]!;
   if (round === 0) return inputSymmetries(level.sizes[state]!, level.codes[state]!);
-  return [
-    ...lifted(states, round, state, 'generators'),
-    ...stabilizerOfCrashed(states, round - 1, level.parents[state]!),
-  ];
-}
+  const generators = [...lifted(states, round, state, 'generators')];
 
-/** Like `stabilizer`, but for the renamings that move only crashed processes. */
-function stabilizerOfCrashed(
-  states: States,
-  round: number,
-  state: number,
-): readonly (readonly number[])[] {
-  if (round === 0) return [];
-  return [
-    ...lifted(states, round, state, 'ofCrashed'),
-    ...stabilizerOfCrashed(states, round - 1, states.levels[round]!.parents[state]!),
-  ];
+  // Each earlier round adds the renamings that move only the processes that crash in it.
+  let ancestor = state;
+  for (let earlier = round - 1; earlier > 0; earlier--) {
+    ancestor = states.levels[earlier + 1]!.parents[ancestor]!;
+    generators.push(...lifted(states, earlier, ancestor, 'ofCrashed'));
+  }
+  return generators;
 }
 
 /**

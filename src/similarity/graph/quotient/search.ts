@@ -48,10 +48,10 @@ export class QuotientSearch {
   constructor(readonly states: States) {
     const { last, minSize } = states;
     this.links = new Links(last, minSize);
-    this.firstView = new Float64Array(last.largerCount + last.minimalCount + 1);
-    for (let u = 0; u < last.largerCount + last.minimalCount; u++)
+    this.firstView = new Float64Array(last.sizes.length + 1);
+    for (let u = 0; u < last.sizes.length; u++)
       this.firstView[u + 1] = this.firstView[u]! + last.sizes[u]!;
-    const views = this.firstView[last.largerCount + last.minimalCount]!;
+    const views = this.firstView[last.sizes.length]!;
     this.distances = new Uint16Array(views).fill(UNREACHED);
     this.#queuedStates = new Int32Array(views);
     this.#queuedPositions = new Uint8Array(views);
@@ -122,8 +122,8 @@ export class QuotientSearch {
   *eccentricity(): Work<number> {
     const { last, model } = this.states;
     let farthest = 0;
-    for (let t = 0; t < last.largerCount + last.minimalCount; t++) {
-      if (t % 64 === 0) yield t / (last.largerCount + last.minimalCount);
+    for (let t = 0; t < last.sizes.length; t++) {
+      if (t % 64 === 0) yield t / last.sizes.length;
       if (this.distance(t, 0) === UNREACHED) continue;
       const everyone = fullSet(last.sizes[t]!);
       for (const survivors of subsetsOf(everyone)) {

@@ -2,6 +2,7 @@ import type { Crash, Execution, Value } from '../../../kernel/model/execution.js
 import { allPropose } from '../../../model/failures/omissions.js';
 import { fullSet, membersOf } from '../../../support/collections/bits.js';
 import type { Step } from '../../chain/chain.js';
+import type { ViewMove } from './links.js';
 import { forgetAll, originOf, rootOfPositions, rootsUnder, survivorsOf } from './naming.js';
 import { identity } from './renamings.js';
 import { placeIn } from './round-codes.js';
@@ -95,15 +96,9 @@ function stepBack(
   return [{ state: after.state, position, names: nextNames }, execution];
 }
 
-/**
- * A move towards α^0: how the current view arises, and which view comes next. The next view misses
- * the senders in set number `setIndex`, and belongs to the process with index `place` among the
- * rest.
- */
-interface Nearer {
+/** A move towards α^0: how the current view arises, and which view comes next. */
+interface Nearer extends ViewMove {
   readonly use: ViewUse;
-  readonly setIndex: number;
-  readonly place: number;
 }
 
 function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer {

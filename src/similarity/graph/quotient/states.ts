@@ -73,7 +73,7 @@ export class States {
   *find(): Work<void> {
     const { rounds } = this.model;
     this.#levels.push(this.isRenamed ? this.#inputsUpToRenaming() : this.#inputs());
-    if (this.last.largerCount + this.last.minimalCount > this.limit) throw new LimitReached();
+    if (this.last.sizes.length > this.limit) throw new LimitReached();
     for (let round = 1; round < rounds; round++) {
       yield* this.#listOrbits(this.last);
       this.#levels.push(yield* new NextLevel(this, this.last, round === rounds - 1).run());
@@ -211,7 +211,6 @@ export class States {
     return {
       before: undefined,
       largerCount,
-      minimalCount: parents.length - largerCount,
       sizes,
       groups: Uint16Array.from(groups),
       counts,
@@ -396,20 +395,16 @@ class NextLevel {
 
   #level(): QuotientLevel {
     const minimalCount = this.#minimalStates.size;
-    const [parents, codes] = [
-      new Int32Array(this.#largerCount + minimalCount),
-      new Int32Array(this.#largerCount + minimalCount),
-    ];
-    const [sizes, groups] = [
-      new Uint8Array(this.#largerCount + minimalCount).fill(this.states.minSize),
-      new Uint16Array(this.#largerCount + minimalCount),
-    ];
+    const total = this.#largerCount + minimalCount;
+    const parents = new Int32Array(total);
+    const codes = new Int32Array(total);
+    const sizes = new Uint8Array(total).fill(this.states.minSize);
+    const groups = new Uint16Array(total);
     parents.set(this.#parents);
     codes.set(this.#codes);
     sizes.set(this.#sizes);
     groups.set(this.#groups);
-    const counts =
-      this.#counts === undefined ? undefined : new Float64Array(this.#largerCount + minimalCount);
+    const counts = this.#counts === undefined ? undefined : new Float64Array(total);
     counts?.set(this.#counts!);
     for (let i = 0; i < minimalCount; i++) {
       parents[this.#largerCount + i] = this.#minimalStates.cell(i, 0);
@@ -423,7 +418,6 @@ class NextLevel {
     return {
       before,
       largerCount: this.#largerCount,
-      minimalCount,
       sizes,
       groups,
       counts,
