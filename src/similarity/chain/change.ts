@@ -31,3 +31,8 @@ function inverse(change: Change): Change {
   const { process, receiver, from, to } = change;
   return { kind: 'crash', process, receiver, from: to, to: from };
 }
+
+/** The changes of these processes' inputs from 0 to 1. */
+export function flips(processes: readonly number[]): readonly Change[] {
+  return processes.map((process) => ({ kind: 'input', process, from: 0, to: 1 }));
+}

@@ -2,6 +2,7 @@ import type { Omission } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { allPropose } from '../../model/failures/omissions.js';
 import type { Chain } from '../chain/chain.js';
+import { flips } from '../chain/change.js';
 import { type Change, type Lemma, type Link, reverse } from '../chain/derivation.js';
 import { LEMMA_NAMES } from '../chain/name.js';
 import { titled } from '../chain/step-titles.js';
@@ -53,25 +54,18 @@ export function twoHalvesChain(model: Model): Chain {
   /** The half whose inputs change is blamed before the link, so the other half is correct. */
   const flip = (half: number): Link => ({
     kind: 'link',
-    changes: [
-      ...inputsOf(halves[half]!),
-      ...change(omissions(last, half), omissions(last, 1 - half)),
-    ],
+    changes: [...flips(halves[half]!), ...change(omissions(last, half), omissions(last, 1 - half))],
     witness: halves[1 - half]![0]!,
     ...titled({ kind: 'propose', processes: halves[half]!, value: 1 }),
   });
 
-  const flips = [flip(1), flip(0)];
+  const bothFlips = [flip(1), flip(0)];
   const derivation: Lemma = {
     kind: 'lemma',
     title: 'α^0 to α^n: two halves',
     length: BigInt(2 * last + 2),
-    effect: inputsOf(all),
-    parts: () => (rounds === 0 ? flips : [partition, ...flips, reverse(partition)]),
+    effect: flips(all),
+    parts: () => (rounds === 0 ? bothFlips : [partition, ...bothFlips, reverse(partition)]),
   };
   return { model, start: allPropose(n, 0), derivation, ...LEMMA_NAMES };
-}
-
-function inputsOf(processes: readonly number[]): readonly Change[] {
-  return processes.map((process) => ({ kind: 'input', process, from: 0, to: 1 }));
 }

@@ -1,6 +1,7 @@
 import type { Crash } from '../../../kernel/model/execution.js';
 import { once } from '../../../support/collections/lazy.js';
 import { DEFAULT_NAMES } from '../../../support/text/names.js';
+import { flips } from '../../chain/change.js';
 import { crashesBetween } from '../../chain/changes-between.js';
 import type { Change, Lemma, Link, Parts } from '../../chain/derivation.js';
 import type { StepAction } from '../../chain/step-action.js';
@@ -66,8 +67,4 @@ export function lemma(
 
 export function withoutFlips(crashes: readonly Crash[]): CrashesAndInputs {
   return { crashes, flipped: [] };
-}
-
-export function flips(processes: Processes): readonly Change[] {
-  return processes.map((process) => ({ kind: 'input', process, from: 0, to: 1 }));
 }

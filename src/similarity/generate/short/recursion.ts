@@ -1,10 +1,11 @@
 import type { Crash } from '../../../kernel/model/execution.js';
 import { LazyList, once } from '../../../support/collections/lazy.js';
+import { flips } from '../../chain/change.js';
 import { crashesBetween } from '../../chain/changes-between.js';
 import { type Derivation, inSequence, type Lemma, type Parts } from '../../chain/derivation.js';
 import { named, type StepAction } from '../../chain/step-action.js';
 import { ActPlanner, type DraftedAct, type PlannedAct } from './acts.js';
-import { type CrashesAndInputs, flips, lemma, link, withoutFlips } from './lazy-lemma.js';
+import { type CrashesAndInputs, lemma, link, withoutFlips } from './lazy-lemma.js';
 import { type Processes, type SilencedSet, silencedSets, without } from './silenced-set.js';
 import type { Split } from './split.js';
 import { noCrashes, TurnCrashes, type When } from './turn-crashes.js';

@@ -3,7 +3,8 @@ import { allPropose } from '../../../model/failures/omissions.js';
 import { withRounds } from '../../../model/variant.js';
 import { assertCall } from '../../../support/input/wrong-call.js';
 import { type IterableChain, iterable } from '../../chain/chain.js';
-import type { Change, Lemma, Link } from '../../chain/derivation.js';
+import { flips } from '../../chain/change.js';
+import type { Lemma, Link } from '../../chain/derivation.js';
 import { LEMMA_NAMES } from '../../chain/name.js';
 import { notProvable, whyNotBuildable } from '../provable.js';
 import { Recursion } from './recursion.js';
@@ -28,10 +29,7 @@ export function short(given: Omit<Model, 'rounds'> & Partial<Model>): IterableCh
 
 /** With zero rounds, each process knows only its own input. */
 function withoutRounds(n: number): Lemma {
-  const all = Array.from(
-    { length: n },
-    (_, process): Change => ({ kind: 'input', process, from: 0, to: 1 }),
-  );
+  const all = flips([...Array(n).keys()]);
   const links: readonly Link[] = [
     { kind: 'link', changes: all.slice(0, -1), witness: n - 1 },
     { kind: 'link', changes: all.slice(-1), witness: 0 },
