@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { escapeXml } from '../../support/text/escape.js';
-import { disc as discItems } from '../layout/symbols.js';
+import { disc } from '../layout/symbols.js';
 import { FONT_FAMILY } from '../render/arial.js';
 import { elements } from '../render/svg.js';
 import { colour, type Palette } from '../render/svg-style.js';
@@ -63,6 +63,8 @@ function shapes(
   const { model, executions, place, words } = strip;
   const step = (width - LEFT - RIGHT) / executions.length;
   const [end, base] = [LEFT + step * executions.length, model.n * row + 5];
+  const discRadius = Math.min(12, row * 0.47);
+  const discSize = { discRadius, labelFont: 1.3 * discRadius };
   const rows = Array.from({ length: model.n }, (_, p) => {
     const y = (p + 0.5) * row;
     const outlines = segments(executions, p).map((indices) => {
@@ -84,7 +86,7 @@ function shapes(
       return stroke(look, ...upper, ...lower, upper[0]!);
     });
     const inputDisc = (x: number, i: number): string =>
-      disc([x, y], String(executions.at(i)!.inputs[p]), Math.min(12, row * 0.47), palette);
+      elements(disc({ x, y }, String(executions.at(i)!.inputs[p]), discSize), 1, palette);
     const ends = inputDisc(LEFT - 14, 0) + inputDisc(end + 14, -1);
     return caption('quiet', [0, y], `p${p}`) + outlines.join('') + ends;
   });
@@ -143,12 +145,4 @@ function stroke(
 /** Text centred vertically on the given point. LibreOffice would ignore a `dy` in ems. */
 function caption(kind: string, [x, y]: StripPoint, words: string): string {
   return tag('text', { class: kind, x, y: y + 5 }, escapeXml(words));
-}
-
-function disc([x, y]: StripPoint, value: string, discRadius: number, palette: Palette): string {
-  return elements(
-    discItems({ x, y }, value, { discRadius, labelFont: 1.3 * discRadius }),
-    1,
-    palette,
-  );
 }

@@ -56,8 +56,7 @@ function lossOf(key: number, runs: readonly [Run, Run]): Loss {
 }
 
 function initialValue(run: Run, process: number): string | undefined {
-  const event = run.events[process]?.find((it) => it.kind === 'init');
-  return event?.kind === 'init' ? event.value : undefined;
+  return run.events[process]?.find((event) => event.kind === 'init')?.value;
 }
 
 function isFaulty(process: number, { events, omitters = [] }: Run): boolean {

@@ -308,26 +308,23 @@ class DiagramBuilder {
     const emphasis = this.#emphasis(process === highlight);
     if (blank)
       return { process, value, changed: false, emphasis, lit: undefined, crash: undefined };
-    const crash = log.findIndex((event) => event.kind === 'crash');
+    const crashIndex = log.findIndex((event) => event.kind === 'crash');
+    const crash = crashIndex < 0 ? undefined : this.grid.spotOf(process, crashIndex);
+    const crashesAtStart = crash?.side === 'start' && this.#crashesAtStart(log, process);
     return {
       process,
       value,
       changed: changes?.values.has(process) ?? false,
       emphasis,
       lit: this.#litUntil(process, log.length),
-      crash: crash < 0 ? undefined : this.grid.spotOf(process, crash),
-      ...(this.#crashesAtStart(log, process) && { crashesAtStart: true }),
+      crash,
+      ...(crashesAtStart && { crashesAtStart }),
       omits: this.#omissions(process),
       ...(this.run.byzantine?.includes(process) && { isByzantine: true }),
     };
   }
 
   #crashesAtStart(log: readonly Event[], process: number): boolean {
-    const crash = log.findIndex((event) => event.kind === 'crash');
-    if (crash < 0 || this.grid.spotOf(process, crash)?.side !== 'start') {
-      return false;
-    }
-
     const sent = log.flatMap((event) => (event.kind === 'send' ? event.message : []));
     const round = this.#crashRounds[process];
     const lastSent = sent.filter((message) => this.run.messages[message]?.round === round);

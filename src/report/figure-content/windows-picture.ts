@@ -36,10 +36,7 @@ export function windowsPicture(
     kind: 'ring',
     title: `${problem} with n=${n} processes, up to f=${f} of them Byzantine`,
     nodes: groups.map((group, node) => ({
-      name: processRanges(
-        group.map((it) => doubles[it]!.process),
-        names,
-      ).join(','),
+      name: processRanges(processesIn(proof, group), names).join(','),
       value: valueIn(proof, group[0]!, names),
       isOne: doubles[group[0]!]!.input === 1,
       hears: nodesOf(doubles[group[0]!]!.hears).filter((it) => it !== node),
@@ -89,7 +86,8 @@ function reasonOf(proof: WindowProof, index: number, names: Names): string {
     : [`All correct processes have input ${decision}, so they`, 'they all have'];
   if (index === 0) return `${start} decide ${decision}.`;
   const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
-  const subject = `${processesIn(proof, shared, names)} ${plural(shared.length, 'has', 'have')}`;
+  const witnesses = processNames(processesIn(proof, shared), names);
+  const subject = `${witnesses} ${plural(shared.length, 'has', 'have')}`;
   const end = index === windows.length - 1 ? ` But ${contradiction} input ${opposite}.` : '';
   return (
     `${subject} the same view as in window ${index}, ` +
@@ -97,11 +95,8 @@ function reasonOf(proof: WindowProof, index: number, names: Names): string {
   );
 }
 
-function processesIn({ doubles }: WindowProof, group: Doubles, names: Names): string {
-  return processNames(
-    group.map((it) => doubles[it]!.process),
-    names,
-  );
+function processesIn({ doubles }: WindowProof, group: Doubles): readonly number[] {
+  return group.map((it) => doubles[it]!.process);
 }
 
 /** A double's input, including its optional letter. */

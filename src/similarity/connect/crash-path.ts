@@ -1,7 +1,7 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { allowsAnyCrashes, failuresName } from '../../model/failures/adversary.js';
-import { faultyIn } from '../../model/failures/omissions.js';
+import { faultyIn, upToRound } from '../../model/failures/omissions.js';
 import type { Chain } from '../chain/chain.js';
 import { linkTo } from '../chain/changes-between.js';
 import {
@@ -22,7 +22,7 @@ import { named, type StepAction } from '../chain/step-action.js';
 import { titled } from '../chain/step-titles.js';
 import { TextbookLemmas } from '../generate/crash-chain.js';
 import { onePerRound } from '../generate/one-per-round.js';
-import { criticalRound, normalForm, silent, upTo } from './critical-round.js';
+import { criticalRound, normalForm, silent } from './critical-round.js';
 
 /*
  * Builds the chain between two connected executions from the textbook's lemmas. As in the textbook,
@@ -90,7 +90,7 @@ export class CrashPaths {
     const [a, b] = [normalForm(this.model, from), normalForm(this.model, to)];
     const round = criticalRound(this.model, b);
     const later = ({ crashes }: Execution): Crashes => crashes.filter((it) => it.round > round);
-    const settled = upTo(b, round);
+    const settled = upToRound(b, round);
     // The survivors of the critical round know the same in both, so one link replaces its past.
     const start = round < 0 ? a : { inputs: b.inputs, crashes: [...settled.crashes, ...later(a)] };
     const ends = { before: later(a), after: later(b), alive: correctIn(settled) };

@@ -2,6 +2,7 @@ import { similarity } from '../../kernel/chain/similarity.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../model/failures/adversary.js';
+import { upToRound } from '../../model/failures/omissions.js';
 
 /*
  * Decides A ≈ B for crash failures with n ≥ f+2 (docs/theory.md). To hide a change
@@ -54,13 +55,8 @@ export function silent(process: number, round: number): Crash {
 export function criticalRound({ f, rounds }: Model, execution: Execution): number {
   // The crashes that are never used cover as many rounds at the end.
   let round = Math.max(-1, rounds - 1 - (f - execution.crashes.length));
-  while (round >= 0 && f - upTo(execution, round).crashes.length >= rounds - round) round--;
+  while (round >= 0 && f - upToRound(execution, round).crashes.length >= rounds - round) round--;
   return round;
-}
-
-/** An execution without its crashes after `round`. */
-export function upTo({ inputs, crashes }: Execution, round: number): Execution {
-  return { inputs, crashes: crashes.filter((it) => it.round <= round) };
 }
 
 /** Why no chain connects two executions. */
@@ -87,7 +83,7 @@ export function separation(model: Model, from: Execution, to: Execution): Separa
   const round = Math.max(...critical);
   if (round < 0) return undefined;
   const side = critical.indexOf(round);
-  const [own, other] = (side === 0 ? [a, b] : [b, a]).map((it) => upTo(it, round));
+  const [own, other] = (side === 0 ? [a, b] : [b, a]).map((it) => upToRound(it, round));
   const { n, f, values = 2 } = model;
   const compared = similarity({ n, f, values, rounds: round }, own!, other!);
   if (compared.kind === 'invalid') throw new Error('a normal form is not a valid execution');
@@ -98,7 +94,7 @@ export function separation(model: Model, from: Execution, to: Execution): Separa
   const fact = faulty === undefined ? 'view' : faulty === 'first' ? 'crashed' : 'alive';
   // The other normal form may have postponed this crash. That of `own` postpones none past the
   // critical round, because nothing crashes in the next one.
-  const written = upTo(side === 0 ? to : from, round);
+  const written = upToRound(side === 0 ? to : from, round);
   const isPostponed = fact === 'crashed' && written.crashes.some((it) => it.process === process);
   const reason: Separation = { side, round, crashes: own!.crashes, fact, process };
   return isPostponed ? { ...reason, reachesAllInOther: true } : reason;

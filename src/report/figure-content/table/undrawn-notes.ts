@@ -14,8 +14,9 @@ export function undrawnNotes(
   if (sparse.length === 0 || hides(options, 'contents') || isWordless(options)) return [];
   if (options.lost === 'hide')
     return ['only some senders are drawn, and only their messages that arrive'];
-  if (options.isQuestion) return questionNotes(diagrams, sparse);
-  const [sender, other] = singleSenders(diagrams, sparse);
+  const senders = singleSenders(diagrams, sparse);
+  if (options.isQuestion) return questionNotes(senders, sparse);
+  const [sender, other] = senders;
   if (sender)
     return [
       other
@@ -26,11 +27,8 @@ export function undrawnNotes(
 }
 
 /** A student has no teacher at hand to explain the diagrams, so a question spells this out. */
-function questionNotes(
-  diagrams: readonly Diagram[],
-  sparse: readonly Diagram[],
-): readonly string[] {
-  const [sender, other] = singleSenders(diagrams, sparse);
+function questionNotes(senders: readonly string[], sparse: readonly Diagram[]): readonly string[] {
+  const [sender, other] = senders;
   if (sender) {
     const whose = other ? 'one sender’s' : `${sender}’s`;
     return [

@@ -1,5 +1,5 @@
 import { once } from '../../../support/collections/lazy.js';
-import { factorial, Renamings } from './renamings.js';
+import { factorial, identity, Renamings } from './renamings.js';
 
 /**
  * A state's stabiliser: the renamings (permutations) of its processes that leave it unchanged. The
@@ -25,7 +25,7 @@ export class Groups {
     {
       size: 0,
       order: 1,
-      representative: identity(32),
+      representative: Uint8Array.from(identity(32)),
       elements: () => Int32Array.of(0),
       mapping: () => identity(32),
     },
@@ -88,7 +88,7 @@ export class Groups {
 
 function orbitRepresentatives(size: number, elements: Int32Array): Uint8Array {
   const { images } = Renamings.of(size);
-  const representative = identity(size);
+  const representative = Uint8Array.from(identity(size));
   for (const element of elements) {
     for (let i = 0; i < size; i++)
       representative[i] = Math.min(representative[i]!, images[element * size + i]!);
@@ -109,8 +109,4 @@ function preservingPrefix(size: number, prefixLength: number): Int32Array {
     if (isKept) elements.push(number);
   }
   return Int32Array.from(elements);
-}
-
-function identity(size: number): Uint8Array {
-  return Uint8Array.from({ length: size }, (_, i) => i);
 }
