@@ -1,11 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, type TestContext, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { afterAll, expect, type TestContext, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 import { launchBrowser } from '../../browser.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { tool } from '../../tool.js';
+import { thinned } from './thinned.js';
 
 const folder = sharedFolder();
 
@@ -54,7 +56,7 @@ test('a TikZ figure leaves the styles of its document as they were', async (cont
   const neighbour = String.raw`\newpage\noindent\tikz{\draw (0,0) -- (1,1) node {a $b$};} c $d$`;
   const pageAfter = (first: string) =>
     lastPage(context, 'article', TIKZ_STYLES, `${FONT_STYLES} ${first} ${neighbour}`).drawing;
-  expect(pageAfter(await drawn('--format tikz'))).toBe(pageAfter('x'));
+  expect(pageAfter(thinned(await drawn('--format tikz')))).toBe(pageAfter('x'));
 });
 
 /** The code 13 makes characters active, as `babel` does. Here, any use of them is an error. */
@@ -86,11 +88,16 @@ test('a slide takes no font styles from its deck', async (context) => {
   );
 });
 
+let sharedPage: Promise<Page> | undefined;
+
+afterAll(async () => (await sharedPage)?.context().browser()?.close());
+
 /** Returns a function that photographs the first element of a page, in dark mode. */
 async function camera(context: TestContext): Promise<(html: string) => Promise<string>> {
-  const browser = await launchBrowser(context);
-  context.onTestFinished(() => browser.close());
-  const page = await browser.newPage({ colorScheme: 'dark', reducedMotion: 'reduce' });
+  sharedPage ??= launchBrowser(context).then((browser) =>
+    browser.newPage({ colorScheme: 'dark', reducedMotion: 'reduce' }),
+  );
+  const page = await sharedPage;
   return async (html) => {
     await page.setContent(`<!doctype html><style>svg{display:block}</style><body>${html}`);
     const image = await page.locator('svg').first().screenshot();

@@ -35,13 +35,15 @@ const withOptions = (host: string, options: string) => host.replace('addpoints',
 
 test('the exam in the manual counts its points, and has a key only on request', async (context) => {
   await run(COMMAND);
-  const sheet = printed(context, HOST, { runs: 3 });
+  // The table of points needs three runs, and the key serves as the second.
+  printed(context, HOST, { runs: 1 });
+  const key = printed(context, withOptions(HOST, 'answers'), { runs: 1 });
+  expect(key.match(/Marking:/g)).toHaveLength(5);
+
+  const sheet = printed(context, HOST, { runs: 1 });
   expect(sheet).toContain('Points: 5 4 6 10 5 30');
   expect(sheet).toMatch(/FLP theorem\? Definitions.*\(a\) \(3 points\).*\(b\) \(5 points\)/);
   expect(sheet).not.toMatch(/Solution|Marking|Any one witness/);
-
-  const key = printed(context, withOptions(HOST, 'answers'), { runs: 1 });
-  expect(key.match(/Marking:/g)).toHaveLength(5);
 });
 
 test('one exam takes two files, with their own definitions and half points', async (context) => {
