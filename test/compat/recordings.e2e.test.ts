@@ -1,9 +1,12 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { pipeline } from '../app/cli/pipeline.js';
 import { everyCommand } from '../commands/every-command.js';
-import { PROGRAM, ROOT, sharedFolder } from '../folder.js';
+import { ROOT, sharedFolder } from '../folder.js';
+import { shareScenarioWorker } from '../scenario/shared-worker.js';
+
+shareScenarioWorker();
 
 const linesOf = (path: string) =>
   readFileSync(`${ROOT}test/compat/${path}`, 'utf8').trimEnd().split('\n');
@@ -23,11 +26,7 @@ function replayer(name: string, scenarios: readonly string[]) {
     mkdirSync(join(cwd, `checks/${i}`), { recursive: true });
     writeFileSync(join(cwd, `checks/${i}/scenario.json`), scenario);
   }
-  return (...words: string[]) =>
-    spawnSync(process.execPath, [PROGRAM, 'scenarios', '--trust', ...words], {
-      cwd,
-      encoding: 'utf8',
-    });
+  return (...words: string[]) => pipeline([['scenarios', '--trust', ...words]], cwd);
 }
 
 test('every command that a scenario may run has been recorded', async () => {
@@ -57,15 +56,15 @@ const CHANGED = [
   'check -n 4 -f 2 --deadline 1,2,3',
 ];
 
-test('the scenarios of each release since 1.4.0 pass, or do so after one update', () => {
+test('the scenarios of each release since 1.4.0 pass, or do so after one update', async () => {
   const replay = replayer('all', SCENARIOS);
-  const { stdout } = replay('checks');
+  const { stdout } = await replay('checks');
   const changed = [...stdout.matchAll(/^FAIL +(checks\/(\d+))/gm)];
   expect(changed.map((match) => JSON.parse(SCENARIOS[Number(match[2])]!).run)).toEqual(CHANGED);
   expect(stdout.match(/^ok /gm)).toHaveLength(SCENARIOS.length - CHANGED.length);
 
   const folders = changed.map((match) => match[1]!);
   // A `check` with a late deadline used to exit with 0, so its update counts as a lost proof.
-  expect(replay(...folders, '--update', '--no-strict').status).toBe(0);
-  expect(replay(...folders, '--strict').status).toBe(0);
+  expect((await replay(...folders, '--update', '--no-strict')).exit).toBe(0);
+  expect((await replay(...folders, '--strict')).exit).toBe(0);
 });

@@ -1,7 +1,9 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { pipeline } from '../app/cli/pipeline.js';
 import { sharedFolder } from '../folder.js';
 import { draws, law } from '../law.js';
 import { type Repository, RIGHT, repositoryIn, WITHOUT_MODEL, WRONG } from './repository.js';
@@ -78,8 +80,21 @@ const PARTS: Record<string, Part> = {
   'a moved scenario without an input': withFigure('alone', '-n 3 -f 1', moving('alone')),
 };
 
+/** Prints the folder and the arguments of each call, with a null byte after each of them. */
+const RECORDER = String.raw`sameview() { printf '%s\0' "$PWD" "$@"; echo; }`;
+
+/** Lets a real shell interpret a line, and then runs its calls of sameview in this process. */
+async function paste(line: string, cwd: string): Promise<void> {
+  const calls = execFileSync('sh', ['-c', `${RECORDER}; ${line}`], { cwd, encoding: 'utf8' });
+  for (const call of calls.split('\0\n').slice(0, -1)) {
+    const [folder = '', ...words] = call.split('\0');
+    const { exit, stderr } = await pipeline([words], folder);
+    expect(exit, `${line}\n${stderr}`).toBe(0);
+  }
+}
+
 /** Does what the first hint in the output of `scenarios` says. */
-function followFirstHint(output: string, { edit, shell }: Repository): string {
+async function followFirstHint(output: string, { cwd, edit, run }: Repository): Promise<string> {
   let failed = '';
   for (const line of output.split('\n')) {
     failed = /^FAIL {2}(.+?) {2}/.exec(line)?.[1] ?? failed;
@@ -90,12 +105,12 @@ function followFirstHint(output: string, { edit, shell }: Repository): string {
     if (comment) {
       edit(failed, (text) => `${comment.replace('-n N -f F', '-n 3 -f 1')}\n${text}`);
     } else if (command) {
-      shell(command);
+      await paste(command, cwd);
     } else if (field && manifest) {
       edit(manifest, (text) => text.replace(/"directory": ".*"/, field));
     } else if (line.endsWith('add --update')) {
       // Other scenarios may still fail.
-      shell('sameview scenarios --update || true');
+      await run('scenarios --update');
     } else {
       continue;
     }
@@ -123,7 +138,7 @@ law([fc.subarray(Object.keys(PARTS), { minLength: 1, maxLength: 4 })], {
         break;
       }
       expect(text).not.toContain('.gitignore');
-      followed.push(followFirstHint(text, repository));
+      followed.push(await followFirstHint(text, repository));
       expect(followed.length, followed.join('\n')).toBeLessThanOrEqual(2 * names.length);
     }
 

@@ -6,10 +6,14 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DiskFiles } from '../../src/app/cli/files/disk-files.js';
 import { proofsToWatch } from '../../src/commands/check/inputs/folder-proofs.js';
+import { pipeline } from '../app/cli/pipeline.js';
 import { sameview } from '../app/cli/sameview.js';
 import { emptyFolder, PROGRAM } from '../folder.js';
 import { testIo } from '../io.js';
 import { draws, law, posixTest } from '../law.js';
+import { shareScenarioWorker } from './shared-worker.js';
+
+shareScenarioWorker();
 
 const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
 const GOOD = `# expect: accepted\n${PROOF}`;
@@ -32,7 +36,12 @@ function folderWith(files: Record<string, string>): string {
   return folder;
 }
 
-function runIn(cwd: string, line: string, options: object = {}) {
+async function runIn(cwd: string, line: string) {
+  const { exit, stdout, stderr } = await pipeline([line.split(' ')], cwd);
+  return { exit, text: stdout + stderr };
+}
+
+function spawnIn(cwd: string, line: string, options: object) {
   const words = [PROGRAM, ...line.split(' ')];
   const { status, stdout, stderr } = spawnSync(process.execPath, words, {
     cwd,
@@ -79,24 +88,27 @@ law([falseProof, place], { numRuns: draws(400) })(
 );
 
 describe('scenarios without an argument', () => {
-  test('replays a scenario in any folder', () => {
+  test('replays a scenario in any folder', async () => {
     const folder = folderWith({ 'checks/good.chain': GOOD, 'week/5/main.chain': FAILING });
-    expect(runIn(folder, 'scenarios')).toMatchObject({
+    expect(await runIn(folder, 'scenarios')).toMatchObject({
       exit: 1,
       text: expect.stringContaining('1 of 2 scenarios failed'),
     });
   });
 
-  test('prefers such a scenario to the bundled ones', () => {
+  test('prefers such a scenario to the bundled ones', async () => {
     const folder = folderWith({ 'tests/a/scenario.json': scenario('check -n 3 -f 1', {}) });
-    expect(runIn(folder, 'scenarios').text).toContain('all as expected: 1 scenario');
+    expect((await runIn(folder, 'scenarios')).text).toContain('all as expected: 1 scenario');
   });
 
-  test.each(['mine.proof', 'week3/mine.proof'])('replays the proof with lemmas %s', (path) => {
-    const proof = `# expect: rejected\n${readFileSync('examples/lemmas/by-hand.proof', 'utf8')}`;
-    const { exit, text } = runIn(folderWith({ [path]: proof }), 'scenarios');
-    expect([exit, text]).toEqual([1, expect.stringContaining('mine.proof')]);
-  });
+  test.each(['mine.proof', 'week3/mine.proof'])(
+    'replays the proof with lemmas %s',
+    async (path) => {
+      const proof = `# expect: rejected\n${readFileSync('examples/lemmas/by-hand.proof', 'utf8')}`;
+      const { exit, text } = await runIn(folderWith({ [path]: proof }), 'scenarios');
+      expect([exit, text]).toEqual([1, expect.stringContaining('mine.proof')]);
+    },
+  );
 });
 
 describe.skipIf(spawnSync('git', ['--version']).status !== 0)('in a Git repository', () => {
@@ -108,10 +120,10 @@ describe.skipIf(spawnSync('git', ['--version']).status !== 0)('in a Git reposito
   }
   const CLASS = { 'class/ada/a.chain': FAILING };
 
-  test.each(['class/', 'class/*'])('the folders that %s ignores are skipped', (pattern) => {
+  test.each(['class/', 'class/*'])('the folders that %s ignores are skipped', async (pattern) => {
     const folder = repository(pattern, CLASS);
     for (const line of ['scenarios', 'scenarios .']) {
-      const { exit, text } = runIn(folder, line);
+      const { exit, text } = await runIn(folder, line);
       expect(text).toMatch(/^note: skipped 1 folder that Git ignores: class/m);
       expect(exit).toBe(0);
     }
@@ -124,15 +136,15 @@ describe.skipIf(spawnSync('git', ['--version']).status !== 0)('in a Git reposito
     ['./scenarios', 'scenarios', { 'scenarios/ada/a.chain': FAILING }, [], 'scenarios .'],
     ['a named folder', 'class/\nada/', CLASS, [], 'scenarios ./class'],
     ['a folder that is named too', 'class/', CLASS, [], 'scenarios . ./class'],
-  ])('%s is not skipped', (_, pattern, files, tracked, line) => {
-    const { exit, text } = runIn(repository(pattern, files, tracked), line);
+  ])('%s is not skipped', async (_, pattern, files, tracked, line) => {
+    const { exit, text } = await runIn(repository(pattern, files, tracked), line);
     expect(text).not.toContain('Git ignores');
     expect([exit, text]).toEqual([1, expect.stringContaining('link.no-witness')]);
   });
 
   test('nothing is skipped if Git cannot be run', () => {
     const env = { ...process.env, PATH: emptyFolder() };
-    expect(runIn(repository('class/', CLASS), 'scenarios', { env }).exit).toBe(1);
+    expect(spawnIn(repository('class/', CLASS), 'scenarios', { env }).exit).toBe(1);
   });
 });
 
@@ -173,7 +185,7 @@ describe('a generated chain next to standard input', () => {
   });
 
   posixTest('a socket with data is a usage error', () => {
-    const { exit, text } = runIn('.', 'check -n 3 -f 1', { input: FALSE });
+    const { exit, text } = spawnIn('.', 'check -n 3 -f 1', { input: FALSE });
     expect([exit, text]).toEqual([2, expect.stringContaining('standard input has data')]);
   });
 

@@ -1,12 +1,15 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bundledNamed } from '../../src/app/cli/scenarios/bundled.js';
+import { pipeline } from '../app/cli/pipeline.js';
 import { sameview } from '../app/cli/sameview.js';
-import { emptyFolder, ROOT, writerIn } from '../folder.js';
+import { emptyFolder, writerIn } from '../folder.js';
 import { law } from '../law.js';
+import { shareScenarioWorker } from './shared-worker.js';
+
+shareScenarioWorker();
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -105,63 +108,59 @@ test('check points to scenarios if it is given their folder', async () => {
 });
 
 describe('a bundled group', () => {
-  const scenarios = (...words: string[]) =>
-    spawnSync(process.execPath, [`${ROOT}bin/sameview.js`, 'scenarios', ...words], {
-      cwd: folder,
-      encoding: 'utf8',
-    });
-  const listed = () => scenarios('slides', '--list').stdout;
+  const scenarios = (...words: string[]) => pipeline([['scenarios', ...words]], folder);
+  const listed = async () => (await scenarios('slides', '--list')).stdout;
 
-  test('never silently replaces a path of that name', () => {
+  test('never silently replaces a path of that name', async () => {
     write('similarity/notes.json', {});
     write('lemmas', MINIMAL);
-    expect(scenarios('similarity', '--list').stderr).toContain('has no scenario');
-    expect(scenarios('similarity/', '--list').status).toBe(2);
-    expect(scenarios('similarity', '--update').status).toBe(2);
-    expect(scenarios('lemmas', '--list').stdout).toBe('.  check -n 3 -f 1\n');
-    expect(scenarios('lemmas/', '--list').status).toBe(2);
+    expect((await scenarios('similarity', '--list')).stderr).toContain('has no scenario');
+    expect((await scenarios('similarity/', '--list')).exit).toBe(2);
+    expect((await scenarios('similarity', '--update')).exit).toBe(2);
+    expect((await scenarios('lemmas', '--list')).stdout).toBe('.  check -n 3 -f 1\n');
+    expect((await scenarios('lemmas/', '--list')).exit).toBe(2);
   });
 
-  test('is found by its name, even next to a folder of that name', () => {
+  test('is found by its name, even next to a folder of that name', async () => {
     write('slides/notes.json', {});
-    const [heading, ...rows] = listed().trimEnd().split('\n');
+    const [heading, ...rows] = (await listed()).trimEnd().split('\n');
     expect(heading).toBe('The lower bound lecture, slide by slide (slides)');
     expect(rows.map((it) => it.split(' ')[0])).toEqual(
       bundledNamed('slides').map(({ name }) => name),
     );
   });
 
-  test('gives way to a folder of that name that holds a scenario', () => {
+  test('gives way to a folder of that name that holds a scenario', async () => {
     write('slides/mine/scenario.json', MINIMAL);
-    expect(listed()).toBe('slides/mine  check -n 3 -f 1\n');
+    expect(await listed()).toBe('slides/mine  check -n 3 -f 1\n');
   });
 
-  test('gives way to a folder of that name that holds a proof', () => {
+  test('gives way to a folder of that name that holds a proof', async () => {
     write('similarity/mine.chain', 'n=3 f=1\n000\n');
-    expect(scenarios('similarity')).toMatchObject({
-      status: 1,
+    expect(await scenarios('similarity')).toMatchObject({
+      exit: 1,
       stdout: expect.stringContaining('mine.chain'),
     });
   });
 
   test.each(['checks/a/scenario.json', 'scenarios/a.json', 'a.json'])(
     'is not replayed without an argument if there is %s',
-    (path) => {
+    async (path) => {
       write('elsewhere/scenario.json', MINIMAL);
       write(path, { ...DECLARED, expect: { exit: 1 } });
-      expect(scenarios().stdout).toContain('1 of 2 scenarios failed');
-      expect(scenarios('--update').status).toBe(0);
+      expect((await scenarios()).stdout).toContain('1 of 2 scenarios failed');
+      expect((await scenarios('--update')).exit).toBe(0);
     },
   );
 
-  test('is not listed without an argument next to a proof', () => {
+  test('is not listed without an argument next to a proof', async () => {
     write('mine.chain', 'n=3 f=1\n000\n');
-    expect(scenarios('--list').stdout).toBe('mine.chain  check mine.chain --claim bound\n');
+    expect((await scenarios('--list')).stdout).toBe('mine.chain  check mine.chain --claim bound\n');
   });
 
-  test('is never updated', () => {
-    expect(scenarios('--update')).toMatchObject({
-      status: 2,
+  test('is never updated', async () => {
+    expect(await scenarios('--update')).toMatchObject({
+      exit: 2,
       stderr: expect.stringContaining('requires a folder'),
     });
   });

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { FORMATS, type Format, type FormatName } from '../../../src/support/input/format.js';
 import { sharedFolder } from '../../folder.js';
+import { shareScenarioWorker } from '../../scenario/shared-worker.js';
 import { sameview } from './sameview.js';
+
+shareScenarioWorker();
 
 const MODEL = '"model":{"n":3,"f":1,"rounds":1}';
 const head = (format: FormatName) => `{"format":"sameview/${format}","version":1`;

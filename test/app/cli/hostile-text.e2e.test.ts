@@ -2,10 +2,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../../src/app/program/command-list.js';
 import { sharedFolder, writerIn } from '../../folder.js';
+import { shareScenarioWorker } from '../../scenario/shared-worker.js';
 import { searchInTestProcess } from '../../topics/algorithms/isolation/in-test-process.js';
 import { sameview } from './sameview.js';
 
 searchInTestProcess();
+shareScenarioWorker();
 
 /**
  * A name that forges output, or takes over the reader's terminal. It gives commands to a CI

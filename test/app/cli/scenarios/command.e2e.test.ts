@@ -12,6 +12,7 @@ import { Interrupted } from '../../../../src/app/cli/io.js';
 import { run } from '../../../../src/app/cli/run.js';
 import { emptyFolder, writerIn } from '../../../folder.js';
 import { testIo } from '../../../io.js';
+import { shareScenarioWorker } from '../../../scenario/shared-worker.js';
 import { WAIT } from '../../../wait.js';
 import { sameview } from '../sameview.js';
 
@@ -128,6 +129,8 @@ test('a scenario can pipe one command into another', async () => {
 });
 
 describe('an untrusted scenario', () => {
+  shareScenarioWorker();
+
   const WRITES = 'generate -n 3 -f 1 -o';
   const PROGRAM = "import { writeFileSync } from 'node:fs'; writeFileSync('ran', '');";
 
@@ -177,7 +180,9 @@ describe('an untrusted scenario', () => {
     expect([exit, stdout]).toEqual([1, expect.stringContaining("outside the scenario's")]);
     expect(existsSync(join(folder, 'b.chain'))).toBe(false);
   });
+});
 
+describe('a scenario in a process of its own', () => {
   test('fails without affecting the others if its command cannot start', async () => {
     manifest('moved', { directory: 'nowhere', expect: {} });
     manifest('nul', { run: 'check a\0b', expect: { exit: 2 } });
