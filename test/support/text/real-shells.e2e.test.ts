@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, type TestContext, test } from 'vitest';
 import { COMMANDS } from '../../../src/app/program/command-list.js';
 import { commandLineFault, commandsOf } from '../../../src/scenario/command-line.js';
 import { shellWord } from '../../../src/support/text/shell.js';
@@ -95,62 +95,116 @@ function documentOf(words: readonly string[], env: RealShell['env'] = {}) {
   return document;
 }
 
+/** The counterexamples whose Reproduce lines have quotes in a message, a path and `--exec`. */
+async function refutations(env: RealShell['env']) {
+  const byzantine = '-n 3 -f 1 --failures byzantine --property validity'.split(' ');
+  return [
+    await documentOf(['refute', TRUSTING, ...byzantine], env),
+    await documentOf(['refute', '--exec', EXEC, ...'-n 3 -f 1 -r 1'.split(' ')], env),
+  ];
+}
+
+const RUN = write('a\trun', 'sameview/run 1\n');
+const [PYTHON, JAVA] = [join(folder, 'mine.py'), join(folder, 'Mine.java')];
+
+/** The commands in some hints and starter files. */
+async function hintedCommands(env: RealShell['env']): Promise<readonly string[]> {
+  await sameview(['new', 'python', '-o', PYTHON, '--force'], { env });
+  await sameview(['new', 'java', '-o', JAVA, '--force'], { env });
+  return [
+    (await sameview(['check', RUN], { env })).stdout,
+    (await sameview(['view', '0100', 'p0@1-p2,p3'], { env })).stderr,
+    (await sameview(['explore', '--exec', EXEC, '-n', '4'], { env })).stderr,
+    readFileSync(PYTHON, 'utf8'),
+    readFileSync(JAVA, 'utf8'),
+  ].map((text) => /sameview (recover|view|explore|refute) .*/.exec(text)![0]);
+}
+
+const WITH_LIST = 'worksheet --exercises recovery,paxos --seed 1 --edition 2 --salt s';
+
+/** The argument of the call that starts a section of a script. */
+const HEADING = 'section';
+
+/**
+ * Runs the lines of all tests in one script, because PowerShell is slow to start. Returns the
+ * arguments of the calls in each section.
+ */
+function callsBySection(
+  shell: RealShell,
+  sections: Readonly<Record<string, readonly string[]>>,
+  context: TestContext,
+) {
+  const script = Object.entries(sections).flatMap(([name, lines]) => [
+    `sameview ${HEADING} ${name}`,
+    ...lines,
+  ]);
+  const calls = new Map<string | undefined, (readonly string[])[]>();
+  let section: (readonly string[])[] = [];
+  for (const call of callsIn(shell, script, context)) {
+    if (call[0] === HEADING) {
+      section = [];
+      calls.set(call[1], section);
+    } else {
+      section.push(call);
+    }
+  }
+  return calls;
+}
+
 describe.for(REAL_SHELLS)('the shell $name', (shell) => {
   const { env, quoting } = shell;
+  const texts = TEXTS.filter((text) => !isBeyond(shell, text));
+  const quoted = ['sameview', ...texts.map((text) => shellWord(text, quoting))].join(' ');
 
-  test('parses every quoted word back to the original text', (context) => {
-    const texts = TEXTS.filter((text) => !isBeyond(shell, text));
-    const line = ['sameview', ...texts.map((text) => shellWord(text, quoting))].join(' ');
-    expect(line).not.toMatch(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u);
-    expect(callsIn(shell, [line], context)).toEqual([texts]);
+  const sections = async () => ({
+    words: [quoted],
+    examples: await examplesFor(env),
+    reproductions: (await refutations(env)).map(({ again }) => again),
+    hints: await hintedCommands(env),
+    list: [`sameview ${WITH_LIST}`],
+  });
+
+  let calls: ReturnType<typeof callsBySection> | undefined;
+
+  async function callsOf(name: keyof Awaited<ReturnType<typeof sections>>, context: TestContext) {
+    calls ??= callsBySection(shell, await sections(), context);
+    return calls.get(name) ?? [];
+  }
+
+  test('parses every quoted word back to the original text', async (context) => {
+    expect(quoted).not.toMatch(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u);
+    expect(await callsOf('words', context)).toEqual([texts]);
   });
 
   test('splits the help examples into the intended arguments', async (context) => {
     const meant = (await examplesFor({})).flatMap(commandsOf);
     expect(meant).toContainEqual(expect.arrayContaining(['recovery,paxos']));
-    expect(callsIn(shell, await examplesFor(env), context)).toEqual(meant);
+    expect(await callsOf('examples', context)).toEqual(meant);
   });
 
   test('runs Reproduce lines with quotes in a message, a path and --exec', async (context) => {
-    const byzantine = '-n 3 -f 1 --failures byzantine --property validity'.split(' ');
-    const results = [
-      await documentOf(['refute', TRUSTING, ...byzantine], env),
-      await documentOf(['refute', '--exec', EXEC, ...'-n 3 -f 1 -r 1'.split(' ')], env),
-    ];
+    const results = await refutations(env);
     expect(results[0]!.shrunk.execution).toContain("'don\\'t'");
-    const lines = results.map(({ again }) => again);
-    const replays = await Promise.all(callsIn(shell, lines, context).map((it) => documentOf(it)));
-    expect(replays).toMatchObject(
+    const commands = await callsOf('reproductions', context);
+    expect(await Promise.all(commands.map((it) => documentOf(it)))).toMatchObject(
       results.map(({ shrunk: { execution } }) => ({ verdict: 'violated', execution })),
     );
   });
 
   test('splits the commands in hints and starter files correctly', async (context) => {
-    const run = write('a\trun', 'sameview/run 1\n');
-    const [python, java] = [join(folder, 'mine.py'), join(folder, 'Mine.java')];
-    await sameview(['new', 'python', '-o', python, '--force'], { env });
-    await sameview(['new', 'java', '-o', java, '--force'], { env });
-    const lines = [
-      (await sameview(['check', run], { env })).stdout,
-      (await sameview(['view', '0100', 'p0@1-p2,p3'], { env })).stderr,
-      (await sameview(['explore', '--exec', EXEC, '-n', '4'], { env })).stderr,
-      readFileSync(python, 'utf8'),
-      readFileSync(java, 'utf8'),
-    ].map((text) => /sameview (recover|view|explore|refute) .*/.exec(text)![0]);
     const size = ['-n', '4', '-f', '2'];
-    expect(callsIn(shell, lines, context)).toEqual([
-      ['recover', run],
+    expect(await callsOf('hints', context)).toEqual([
+      ['recover', RUN],
       ['view', '0100 p0@1-p2,p3'],
       ['explore', '--exec', EXEC, ...size],
-      ['refute', python, ...size],
-      ['refute', '--exec', `java ${shellWord(java)}`, ...size],
+      ['refute', PYTHON, ...size],
+      ['refute', '--exec', `java ${shellWord(JAVA)}`, ...size],
     ]);
   });
 
   test('passes an unquoted comma list in a form that sameview accepts', async (context) => {
-    const line = 'worksheet --exercises recovery,paxos --seed 1 --edition 2 --salt s';
-    const [words] = callsIn(shell, [`sameview ${line}`], context);
+    const [words] = await callsOf('list', context);
     expect(words).toContain(shell.hasShim ? 'recovery paxos' : 'recovery,paxos');
-    expect(await sameview(words!)).toEqual(await sameview(line));
+    expect(await sameview(words!)).toEqual(await sameview(WITH_LIST));
   });
 });
