@@ -1,8 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { emptyFolder, PROGRAM, ROOT, writerIn } from '../folder.js';
+import { emptyFolder, PROGRAM, ROOT, sharedFolder, writerIn } from '../folder.js';
 import { tool } from '../tool.js';
 
 const guide = readFileSync(`${ROOT}docs/ci.md`, 'utf8');
@@ -23,10 +23,10 @@ function blockAfter(text: string): string {
 }
 
 /** Runs a recipe without `set -e`, because not every CI system stops at the first failure. */
-function run(recipe: string) {
+function run(recipe: string, cwd = folder) {
   const definition = `sameview() { "${process.execPath}" "${PROGRAM}" "$@"; }`;
   return spawnSync('sh', ['-c', `${definition}\n${recipe}`], {
-    cwd: folder,
+    cwd,
     encoding: 'utf8',
     env,
   });
@@ -93,10 +93,16 @@ describe('the recipe that keeps a figure current', () => {
 
   const failure = (text: string) => ({ status: 1, stdout: expect.stringContaining(text) });
 
+  /** The recipe runs once, and each test gets a copy of the repository that it leaves. */
+  const original = join(sharedFolder(), 'repository');
+
   beforeEach((context) => {
     tool('Git', context);
-    write('proofs/one-crash.chain', PROOF);
-    expect(run(['git init', ...commands].join(' && ')).status).toBe(0);
+    if (!existsSync(original)) {
+      writerIn(original)('proofs/one-crash.chain', PROOF);
+      expect(run(['git init', ...commands].join(' && '), original).status).toBe(0);
+    }
+    cpSync(original, folder, { recursive: true });
   });
 
   test('passes for a current figure', () => {

@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { sideOf } from '../../tools/site/diff-block.js';
 import { ALL_CODES } from '../known-code.js';
+import { shareScenarioWorker } from '../scenario/shared-worker.js';
 import { tool } from '../tool.js';
 import { block, commandsOf, FILE, PAGES, type Section, sectionsOf } from './explanations.js';
 import { isOfTraces, refresh } from './refresh.js';
+
+shareScenarioWorker();
 
 const SECTIONS = PAGES.flatMap(sectionsOf);
 
@@ -88,6 +91,11 @@ async function outputsOf(
     );
     return files.join('') + block('console', commands);
   });
-  const outputs = [...(await refresh(runnable.join(''))).matchAll(/^```console\n(.*?)^```$/gms)];
-  return sections.map(({ code }, i) => ({ code, text: outputs[i]![1]!.replace(/^\$ .*\n/gm, '') }));
+  // Many fixes restore the page's own example, which only has to run once.
+  const distinct = [...new Set(runnable)];
+  const outputs = [...(await refresh(distinct.join(''))).matchAll(/^```console\n(.*?)^```$/gms)];
+  return sections.map(({ code }, i) => {
+    const [, output] = outputs[distinct.indexOf(runnable[i]!)]!;
+    return { code, text: output!.replace(/^\$ .*\n/gm, '') };
+  });
 }

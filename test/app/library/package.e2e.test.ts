@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { launchBrowser } from '../../browser.js';
+import { packedLinks } from '../../docs/packed-links.js';
 import { ROOT } from '../../folder.js';
 import { sameview } from '../cli/sameview.js';
 
@@ -27,14 +28,20 @@ const write = (name: string, text: string) => writeFileSync(join(project, name),
 const run = (program: string, ...words: string[]) =>
   promisify(execFile)(program, words, {
     cwd: project,
+    maxBuffer: 1e8,
     env: { PATH: process.env['PATH'], NO_COLOR: '1' },
   });
+
+/** The files that npm puts into the package, as paths from its root. */
+let packedFiles: readonly string[];
 
 beforeAll(async () => {
   const modules = join(project, 'node_modules');
   mkdirSync(join(modules, 'sameview'), { recursive: true });
-  const { stdout } = await run('npm', 'pack', ROOT, '--ignore-scripts', '--silent');
-  await run('tar', '-xzf', stdout.trim(), '-C', 'node_modules/sameview', '--strip-components=1');
+  const { stdout } = await run('npm', 'pack', ROOT, '--ignore-scripts', '--json');
+  const [{ filename, files }] = JSON.parse(stdout);
+  packedFiles = files.map((file: { path: string }) => file.path);
+  await run('tar', '-xzf', filename, '-C', 'node_modules/sameview', '--strip-components=1');
   for (const name of readdirSync(`${ROOT}node_modules`).filter((it) => !it.startsWith('.')))
     symlinkSync(`${ROOT}node_modules/${name}`, join(modules, name));
   write('package.json', '{}');
@@ -42,6 +49,12 @@ beforeAll(async () => {
 });
 
 afterAll(() => rmSync(project, { recursive: true }));
+
+test('each link leads to its section, and in the README and the manual to a packed file', () => {
+  const { links, dead } = packedLinks(packedFiles);
+  expect(links.length).toBeGreaterThan(200);
+  expect(dead).toEqual([]);
+});
 
 test('the example passes under Vitest, and has types', async () => {
   expect((await run(`${ROOT}node_modules/.bin/vitest`, 'run')).stdout).toMatch(/Tests +1 passed/);

@@ -1,21 +1,8 @@
-import { execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { expect, test } from 'vitest';
 import { ROOT } from '../folder.js';
 
 const textOf = (path: string) => readFileSync(ROOT + path, 'utf8');
-
-/** The files that npm puts into the package, as paths from its root. */
-function packedFiles(): readonly string[] {
-  const listing = execSync('npm pack --dry-run --json --ignore-scripts', {
-    cwd: ROOT,
-    encoding: 'utf8',
-    maxBuffer: 1e8,
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
-  return JSON.parse(listing)[0].files.map((file: { path: string }) => file.path);
-}
 
 /** The anchors that GitHub gives to the headings of a page. */
 function anchorsOf(page: string): readonly string[] {
@@ -36,8 +23,11 @@ function relativeLinks(page: string) {
   });
 }
 
-test('each link leads to its section, and in the README and the manual to a packed file', () => {
-  const files = packedFiles();
+/**
+ * The relative links in the packed pages, and those of them that lead nowhere.
+ * @param files the files that npm puts into the package, as paths from its root
+ */
+export function packedLinks(files: readonly string[]) {
   const links = files.filter((file) => file.endsWith('.md')).flatMap(relativeLinks);
 
   const dead = links.filter(({ page, target, anchor }) => {
@@ -48,6 +38,5 @@ test('each link leads to its section, and in the README and the manual to a pack
     const namesSection = anchor !== undefined && target.endsWith('.md');
     return !exists || (namesSection && !anchorsOf(target).includes(anchor));
   });
-  expect(links.length).toBeGreaterThan(200);
-  expect(dead).toEqual([]);
-});
+  return { links, dead };
+}
