@@ -226,17 +226,20 @@ fs.writeFileSync(${marker}, '');`;
 });
 
 test.each([
-  ['throws', 'decisions.every((it) => it.toString())', 'null algorithm.property'],
-  ['hangs', '{ while (decisions.includes(undefined)); return true; }', 'null algorithm.time'],
-])('if the instructor’s own check %s, the student loses no points', async (_, body, mark) => {
-  const tests = [{ ...SMALL, timeout: 2, properties: ['mine'] }];
-  const { marks } = await grade({
-    'hw.json': assignment({ rules: 'rules.mjs', tests }),
-    'rules.mjs': `export const properties = { mine: ({ decisions }) => ${body} };`,
-    'in/ada/flood.mjs': module(),
-  });
-  expect(marks).toEqual({ ada: mark });
-});
+  ['throws', 'decisions.every((it) => it.toString())', 10, 'null algorithm.property'],
+  ['hangs', '{ while (decisions.includes(undefined)); return true; }', 2, 'null algorithm.time'],
+])(
+  'if the instructor’s own check %s, the student loses no points',
+  async (_, body, timeout, mark) => {
+    const tests = [{ ...SMALL, timeout, properties: ['mine'] }];
+    const { marks } = await grade({
+      'hw.json': assignment({ rules: 'rules.mjs', tests }),
+      'rules.mjs': `export const properties = { mine: ({ decisions }) => ${body} };`,
+      'in/ada/flood.mjs': module(),
+    });
+    expect(marks).toEqual({ ada: mark });
+  },
+);
 
 const python = (decide = 'min(self.seen)', name = 'Process') => `
 class ${name}:
@@ -257,19 +260,24 @@ test('unusual Python submissions are graded or left for manual review', async (c
   tool('Python', context);
   const counted = (text: string) =>
     `calls = []${text.replace('return self.seen', 'calls.append(1); $&')}`;
+  const accept = ['unrepeatable'];
+  // These need a child process, for its working directory and for confirming a counterexample.
+  const isolated = await grade({
+    'hw.json': assignment({ tests: [{ ...SMALL, timeout: 60, accept }] }),
+    'in/counts wrongly/flood.py': counted(python('0')),
+    'in/asks/flood.py': `${python()}input()`,
+    'in/data/src/flood.py': `assert open("size.cfg").read() == "1"${python()}`,
+    'in/data/src/size.cfg': '1',
+  });
   const { marks, folder } = await grade({
-    'hw.json': assignment({ tests: [{ ...SMALL, timeout: 60, accept: ['unrepeatable'] }] }),
+    'hw.json': assignment({ tests: [{ ...SMALL, accept }] }),
     'in/interface/flood.py': INTERFACE + python('min(self.seen)', 'Flood(Process)'),
     'in/two/flood.py': python('min(self.seen)', 'Least') + python('max(self.seen)', 'Most'),
     'in/counts/flood.py': counted(python()),
-    'in/counts wrongly/flood.py': counted(python('0')),
-    'in/asks/flood.py': `${python()}input()`,
     'in/package/flood.py': `import not_installed${python()}`,
-    'in/data/src/flood.py': `assert open("size.cfg").read() == "1"${python()}`,
-    'in/data/src/size.cfg': '1',
     'in/typo/flood.py': python('min('),
   });
-  expect(marks).toEqual({
+  expect({ ...isolated.marks, ...marks }).toEqual({
     interface: '6',
     two: '6',
     counts: 'null algorithm.side-effect',
@@ -280,7 +288,7 @@ test('unusual Python submissions are graded or left for manual review', async (c
     typo: 'null algorithm.unloadable',
   });
   expect(readFileSync(join(folder, 'notes/typo.md'), 'utf8')).toMatch(/in Python 3\\?\.\d+/);
-  expect(optionsSuggestedIn(folder)).toEqual([]);
+  expect([isolated.folder, folder].flatMap(optionsSuggestedIn)).toEqual([]);
 });
 
 test('nothing is graded with an older Python than the assignment requires', async (context) => {

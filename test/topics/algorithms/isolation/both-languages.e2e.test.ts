@@ -4,7 +4,7 @@ import { nameOfProperty } from '../../../../src/topics/algorithms/algorithm/prop
 import type { Request } from '../../../../src/topics/algorithms/analyses/plan/request.js';
 import { refute } from '../../../../src/topics/algorithms/analyses/refute.js';
 import { loadAlgorithm } from '../../../../src/topics/algorithms/isolation/load/load.js';
-import { sampled } from '../../../law.js';
+import { IS_THOROUGH, sampled } from '../../../law.js';
 import { needsPython, pythonFolder } from './python/python.js';
 
 needsPython();
@@ -99,6 +99,9 @@ const VARIANTS = {
 
 type Name = keyof typeof VARIANTS;
 
+/** Two processes are enough to show what a custom property receives. */
+const CUSTOM: Partial<Request> = { n: IS_THOROUGH ? 3 : 2, properties: ['mine'] };
+
 test.each<[Name, Partial<Request>, string]>([
   ['relay', { validity: 'sender' }, 'proven'],
   ['relay', { validity: 'sender', rounds: 1 }, 'agreement'],
@@ -107,7 +110,11 @@ test.each<[Name, Partial<Request>, string]>([
   ['plain enum', { validity: 'commit', f: 0 }, 'proven'],
   ['enum and string', { properties: ['mine', 'agreement'] }, 'proven'],
   ['nullable', { properties: ['agreement', 'validity', 'termination'] }, 'proven'],
-  ['nullable', { n: 4, failures: 'byzantine', properties: ['termination'] }, 'proven'],
+  [
+    'nullable',
+    { n: IS_THOROUGH ? 4 : 3, failures: 'byzantine', properties: ['termination'] },
+    'proven',
+  ],
 ])('"%s" with %j gives "%s" in both languages', async (name, request, expected) => {
   expect(await verdicts(VARIANTS[name], request)).toEqual([expected, expected]);
 });
@@ -151,13 +158,13 @@ test.each<[...Pair, string]>([
     property,
     ...(expected === 'proven' && { check: property }),
   };
-  expect(await verdicts(variant, { properties: ['mine'] })).toEqual([expected, expected]);
+  expect(await verdicts(variant, CUSTOM)).toEqual([expected, expected]);
 });
 
 test('a property receives the enum member that was decided', async () => {
   const property = ['true', 'all(type(e.decisions[p]) is Word for p in e.correct)'] as const;
   const code = python({ ...VARIANTS['string enum'], property });
-  expect(await verdictOn('py', code, { properties: ['mine'] })).toBe('proven');
+  expect(await verdictOn('py', code, CUSTOM)).toBe('proven');
 });
 
 test("a wrong field name lists the fields in the language's own spelling", async () => {

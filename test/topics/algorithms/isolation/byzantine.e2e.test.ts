@@ -37,7 +37,7 @@ const refute = (algorithm: string, n: number) =>
 
 const commandIn = (output: string) => /^Reproduce: (.*)/m.exec(output)![1]!;
 
-/** Runs the "Reproduce" line of a report. The tests of phase king start the real program for it. */
+/** Runs the "Reproduce" line of a report. Phase king with n=3 starts the real program for it. */
 const reproduce = (output: string) => splitByShell(commandIn(output), folder);
 
 const violationIn = (output: string) => /\b(agreement|validity|termination): .*/.exec(output)![0];
@@ -55,7 +55,8 @@ describe.each([
     async (n, context) => {
       const found = await refute(algorithm(variant, context), n);
       expect(found.output).toMatch(/^refuted: /);
-      const again = inShell(commandIn(found.output), folder);
+      const runLine = n === 3 || IS_THOROUGH ? inShell : splitByShell;
+      const again = await runLine(commandIn(found.output), folder);
       expect([again.exit, violationIn(again.output)]).toEqual([1, violationIn(found.output)]);
     },
   );

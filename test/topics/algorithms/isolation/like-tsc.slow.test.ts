@@ -10,6 +10,7 @@ import { expect, test } from 'vitest';
 import { replay } from '../../../../src/topics/algorithms/analyses/replay.js';
 import { loadAlgorithm } from '../../../../src/topics/algorithms/isolation/load/load.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
+import { rotated } from '../../../law.js';
 
 /** Each defines a class `Box`, whose `bit` depends on how classes are translated. */
 const CLASS_FEATURES = {
@@ -95,9 +96,11 @@ async function decisionsOf(file: string) {
 test.each(Object.entries(CLASS_FEATURES))(
   'a class with %s runs as with tsc',
   async (name, code) => {
-    const programs = Object.entries(EXPORT_STYLES).flatMap(([styleName, style]) =>
-      Object.entries(FORMATS).flatMap(([formatName, format]) =>
-        TARGETS.map((target, i) => {
+    // Over the six features, every export style still meets every format and target.
+    const offset = Object.keys(CLASS_FEATURES).indexOf(name);
+    const programs = Object.entries(FORMATS).flatMap(([formatName, format]) =>
+      TARGETS.flatMap((target, i) =>
+        rotated(Object.entries(EXPORT_STYLES), offset + i).map(([styleName, style]) => {
           const folder = join(root, name, styleName, formatName, String(i));
           return writeProgram(folder, code, style, { ...format, ...target });
         }),

@@ -1,7 +1,8 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
 import { tool } from '../../../tool.js';
+import { searchInTestProcess } from './in-test-process.js';
 
 const write = writerIn(sharedFolder());
 let count = 0;
@@ -25,7 +26,7 @@ function setVariable(name: string, value: string | undefined): void {
   onTestFinished(() => void vi.unstubAllEnvs());
 }
 
-test.each([
+const REPAIRS = [
   {
     hint: 'rename "recieve" to "receive"',
     code: algorithm(STEP.replace('receive', 'recieve')),
@@ -59,9 +60,15 @@ test.each([
     }`),
     edit: ['s = message', 's = structuredClone(message)'],
   },
-] as const)('following "$hint" repairs the algorithm', async ({ hint, code, edit }) => {
-  expect(await outputFor(code)).toContain(hint);
-  expect(await outputFor(code.replace(edit[0], edit[1]))).toMatch(/^proven/);
+] as const;
+
+describe('mistakes in JavaScript', () => {
+  searchInTestProcess();
+
+  test.each(REPAIRS)('following "$hint" repairs the algorithm', async ({ hint, code, edit }) => {
+    expect(await outputFor(code)).toContain(hint);
+    expect(await outputFor(code.replace(edit[0], edit[1]))).toMatch(/^proven/);
+  });
 });
 
 test('the hint for an import from the project’s root names a PYTHONPATH that works', async (t) => {

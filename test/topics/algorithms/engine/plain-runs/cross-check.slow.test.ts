@@ -65,7 +65,8 @@ test('there is no proof if direct runs contradict the search and cannot cover ev
     send: (v: number) => v + 0.125,
     decide: (v: number) => Math.floor(v),
   };
-  const request = { n: 7, f: 3, method: { kind: 'exhaustive', limit: 2000 } } as const;
+  const [n, f, limit] = IS_THOROUGH ? ([7, 3, 2000] as const) : ([5, 2, 500] as const);
+  const request = { n, f, method: { kind: 'exhaustive', limit } } as const;
   expect(refute(posing(floodmin, louder), request)).toMatchObject({
     kind: 'not-found',
     sideEffects: {

@@ -7,12 +7,16 @@ import { ROOT, sharedFolder, writerIn } from '../../../../folder.js';
 import { IS_THOROUGH, posixTest } from '../../../../law.js';
 import { tool } from '../../../../tool.js';
 import { searchInTestProcess } from '../in-test-process.js';
-import { inShell, PROGRAMS, refuteProgram } from './commands.js';
+import { inShell, PROGRAMS, refuteProgram, splitByShell } from './commands.js';
 
 searchInTestProcess();
 
 const folder = sharedFolder();
 const commands = new Map<string, string>();
+
+/** These programs end before Java's optimising compiler and parallel collector would pay off. */
+const QUICK_JVM = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
+const JVM_OPTIONS = QUICK_JVM.join(' ');
 
 /** Compiles a source file once, and returns the command that runs it. */
 function compiled(source: string, context: TestContext): string {
@@ -22,7 +26,10 @@ function compiled(source: string, context: TestContext): string {
   const [options, command] =
     extension === 'c'
       ? [['-std=c99', '-Wall', '-Wextra', '-o', binary], `"${binary}"`]
-      : [['-d', folder], `java -XX:TieredStopAtLevel=1 -cp "${folder}" ${name}`];
+      : [
+          [...QUICK_JVM.map((it) => `-J${it}`), '-d', folder],
+          `java ${JVM_OPTIONS} -cp "${folder}" ${name}`,
+        ];
   if (!commands.has(source)) execFileSync(compiler, [...options, '-Werror', source]);
   commands.set(source, command);
   return command;
@@ -37,11 +44,12 @@ describe('the starter files', () => {
   ] as const)('%s is proven by the command on its first line', async (row, context) => {
     const [language, file, needed] = row;
     if (needed) tool(needed, context);
-    expect(inShell(`sameview new ${language} -o "${file}"`, folder).exit).toBe(0);
+    expect((await splitByShell(`sameview new ${language} -o "${file}"`, folder)).exit).toBe(0);
     const [, line = ''] = /Test it: (.*)/.exec(readFileSync(join(folder, file), 'utf8')) ?? [];
     // A smaller system saves time.
     const smaller = line.replace(/-n \d+ -f \d+/, '-n 3 -f 1');
-    const { exit, output } = inShell(`${smaller} --timeout 50`, folder);
+    const setUp = `export JAVA_TOOL_OPTIONS='${JVM_OPTIONS}'`;
+    const { exit, output } = inShell(`${setUp}\n${smaller} --timeout 50`, folder);
     expect(output).toMatch(/^proven: /m);
     expect(exit).toBe(0);
   });
@@ -60,7 +68,8 @@ describe('the starter files', () => {
     tool('Java', context);
     const page = readFileSync(`${ROOT}docs/more/algorithm-scope.md`, 'utf8');
     const [commands, answers] = [/(?<=^> ).*/gm, /(?<=^< ).*/gm].map((it) => page.match(it));
-    const printed = execFileSync('java', [`${ROOT}examples/floodset/FloodSet.java`], {
+    const source = `${ROOT}examples/floodset/FloodSet.java`;
+    const printed = execFileSync('java', [...QUICK_JVM, source], {
       input: `${commands?.join('\n')}\n`,
       encoding: 'utf8',
     });
@@ -71,7 +80,10 @@ describe('the starter files', () => {
 test("a compile error shows the compiler's message", async (context) => {
   tool('Java', context);
   const source = writerIn(folder)('Broken.java', 'class Broken { int x = 1 }\n');
-  const { exit, output } = await refuteProgram(`java "${source}"`, '-n 3 -f 1 --timeout 50');
+  const { exit, output } = await refuteProgram(
+    `java ${JVM_OPTIONS} "${source}"`,
+    '-n 3 -f 1 --timeout 50',
+  );
   expect(output).toMatch(
     /Broken\.java:1: [\s\S]*exited with code 1 before it printed "sameview 1"/,
   );

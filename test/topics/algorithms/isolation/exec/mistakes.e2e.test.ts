@@ -20,6 +20,22 @@ test.concurrent.each([
   expect(exit).toBe(2);
 });
 
+/** A zombie has ended, but nothing may be there to collect it in a container. */
+function isRunning(pid: string): boolean {
+  return /^[^Z]/.test(inShell(`ps -o stat= -p ${pid}`, folder).output.trim());
+}
+
+posixTest.concurrent.for(['state', 'loop'])(
+  'neither the program (%s) nor its child is left running',
+  async (mistake, { expect }) => {
+    const file = join(folder, `${mistake}.pids`);
+    await refuteProgram(floodset(`${mistake} child "${file}"`), IMPATIENT);
+    const pids = readFileSync(file, 'utf8').split(' ');
+    expect(isRunning(String(process.pid))).toBe(true);
+    await expect.poll(() => pids.filter(isRunning)).toEqual([]);
+  },
+);
+
 test.each([
   ['exit', 'exited with code 0 before it finished its turn', 'keep reading commands'],
   ['crash', 'exited with code 7', 'from the program\\):\n +> reset 0 3 1 [01]\n[\\s\\S]*> round 1'],
@@ -140,22 +156,6 @@ posixTest('the "Reproduce" line reproduces the violation', async () => {
   expect(output).toContain(violation);
   expect(exit).toBe(1);
 });
-
-/** A zombie has ended, but nothing may be there to collect it in a container. */
-function isRunning(pid: string): boolean {
-  return /^[^Z]/.test(inShell(`ps -o stat= -p ${pid}`, folder).output.trim());
-}
-
-posixTest.each(['state', 'loop'])(
-  'neither the program (%s) nor its child is left running',
-  async (mistake) => {
-    const file = join(folder, `${mistake}.pids`);
-    await refuteProgram(floodset(`${mistake} child "${file}"`), IMPATIENT);
-    const pids = readFileSync(file, 'utf8').split(' ');
-    expect(isRunning(String(process.pid))).toBe(true);
-    await expect.poll(() => pids.filter(isRunning)).toEqual([]);
-  },
-);
 
 posixTest('a program that starts slowly is told to raise the time limit', async () => {
   const { output } = await refuteProgram(`sleep 1.3; ${floodset('')}`, '-n 3 -f 1 --timeout 1');

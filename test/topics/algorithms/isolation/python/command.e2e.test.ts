@@ -1,8 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { pipeline } from '../../../../app/cli/pipeline.js';
 import { PROGRAM } from '../../../../folder.js';
+import { IS_THOROUGH } from '../../../../law.js';
+import { searchInTestProcess } from '../in-test-process.js';
 import { needsPython, pythonFolder } from './python.js';
 
 needsPython();
@@ -16,30 +19,7 @@ function sameview(line: string, env: NodeJS.ProcessEnv = {}) {
   });
 }
 
-test('the Byzantine messages that a --rules file declares are sent to a Python algorithm', () => {
-  const file = source(`
-class Process:
-    def __init__(self, p, n, f, value): self.value = 0
-    def send(self, round, to): return "hello"
-    def receive(self, round, inbox): self.value = int({"open": [7]} in inbox.values())
-    def decide(self): return self.value`);
-  const property = 'export const properties = { zero: (it) => !it.decisions.includes(1) };';
-  const messages = 'export const byzantineMessages = () => [{ open: [7] }];';
-  const line = `refute ${file} -n 4 -f 1 --failures byzantine --property zero --rules`;
-  expect(sameview(`${line} ${write('plain.mjs', property)}`).status).toBe(0);
-  const { status, stdout } = sameview(`${line} ${write('open.mjs', property + messages)}`);
-  expect([status, stdout]).toEqual([1, expect.stringContaining('violates "zero"')]);
-});
-
-test('in both refute and run, a --rules property overrides a Python one of the same name', () => {
-  const file = source('\nProcess = FloodSet\nproperties = {"ones": lambda outcome: True}');
-  const ones = 'export const properties = { ones: (it) => !it.decisions.includes(0) };';
-  for (const line of [`refute ${file} -n 3`, `run ${file} 000`]) {
-    const own = `${line} -f 1 --property ones`;
-    expect(sameview(own).status).toBe(0);
-    expect(sameview(`${own} --rules ${write('ones.mjs', ones)}`).status).toBe(1);
-  }
-});
+const inTestProcess = (line: string) => pipeline([line.split(' ')], folder);
 
 /** A file with FloodSet and a statement in `receive`, on line 7. It records its process id. */
 const running = (statement: string) =>
@@ -62,14 +42,14 @@ function isPythonRunning(): boolean {
   }
 }
 
-test('an exception that needs two crashes shows its source line and smallest execution', () => {
+test('an exception after two crashes shows its source line and smallest execution', async () => {
   const file = running('assert round < 3 or len(inbox) > 1 or self.seen != {1}, "alone"');
-  const { status, stderr } = sameview(`refute ${file} -n 4 -f 2`);
+  const { exit, stderr } = await inTestProcess(`refute ${file} -n 4 -f 2`);
   expect(stderr).toMatch(/algorithm.threw: receive for p\d in round 3 threw AssertionError: alone/);
   expect(stderr).toMatch(/in execution 1111 p\d@\S+ p\d@\S+\n/);
   expect(stderr).toMatch(/^case\d+.py:7:\d+: .*\n\n.*\n {2}7 │ +assert round.*\n +│ +\^/);
   expect(stderr).not.toContain('sameview_driver');
-  expect(status).toBe(2);
+  expect(exit).toBe(2);
 });
 
 test.each([
@@ -100,31 +80,11 @@ test('a Python logging call prints its message only once', () => {
   expect(stderr).toBe('WARNING:root:round 1\n'.repeat(2));
 });
 
-test.each([
-  ['github', /^::error file=flooding.py/],
-  ['sarif', /"uri": ?"flooding.py"/],
-  ['junit', /<failure /],
-])('the %s reporter shows a counterexample', (reporter, expected) => {
-  const line = `refute flooding.py -n 3 -f 1 -r 1 --reporter ${reporter}`;
-  expect(sameview(line)).toMatchObject({ status: 1, stdout: expect.stringMatching(expected) });
-});
-
 test('a trace shows Python values, in an order that does not depend on the hash seed', () => {
   const line = `run ${running('self.words = set("abcdefgh")')} 011 -f 1 --trace`;
   const [one, two] = ['1', '2'].map((PYTHONHASHSEED) => sameview(line, { PYTHONHASHSEED }).stdout);
   expect(one).toContain("Process(seen={0, 1}, words={'");
   expect(two).toBe(one);
-});
-
-test('show_state and show_message replace repr where they work', () => {
-  const file = source(`
-class Process(FloodSet):
-    def show_state(self):
-        return f"least {min(self.seen)}"
-def show_message(message):
-    return f"inverse {1 // min(message)}"`);
-  const { stdout } = sameview(`run ${file} 01 -f 0 --trace`);
-  expect(stdout).toMatch(/p0 +p1: \{0\} +p1: inverse 1 +0 +least 0/);
 });
 
 test('the error names a missing or outdated interpreter', () => {
@@ -140,13 +100,70 @@ test('a search shows only the first lines that the algorithm prints', () => {
   expect(stderr).toMatch(/^(step\n){20}\(Further output is hidden.*\n$/);
 });
 
-test('a counterexample says so if send changes the state', () => {
-  const file = source(`
+describe('verdicts that need no child process', () => {
+  searchInTestProcess();
+
+  test('a Python algorithm gets the Byzantine messages that a --rules file declares', async () => {
+    const file = source(`
+class Process:
+    def __init__(self, p, n, f, value): self.value = 0
+    def send(self, round, to): return "hello"
+    def receive(self, round, inbox): self.value = int({"open": [7]} in inbox.values())
+    def decide(self): return self.value`);
+    const property = 'export const properties = { zero: (it) => !it.decisions.includes(1) };';
+    const messages = 'export const byzantineMessages = () => [{ open: [7] }];';
+    const n = IS_THOROUGH ? 4 : 3;
+    const line = `refute ${file} -n ${n} -f 1 --failures byzantine --property zero --rules`;
+    expect((await inTestProcess(`${line} ${write('plain.mjs', property)}`)).exit).toBe(0);
+    const { exit, stdout } = await inTestProcess(
+      `${line} ${write('open.mjs', property + messages)}`,
+    );
+    expect([exit, stdout]).toEqual([1, expect.stringContaining('violates "zero"')]);
+  });
+
+  test('in refute and run, a --rules property overrides a Python one of its name', async () => {
+    const file = source('\nProcess = FloodSet\nproperties = {"ones": lambda outcome: True}');
+    const ones = 'export const properties = { ones: (it) => !it.decisions.includes(0) };';
+    for (const line of [`refute ${file} -n ${IS_THOROUGH ? 3 : 2}`, `run ${file} 000`]) {
+      const own = `${line} -f 1 --property ones`;
+      expect((await inTestProcess(own)).exit).toBe(0);
+      expect((await inTestProcess(`${own} --rules ${write('ones.mjs', ones)}`)).exit).toBe(1);
+    }
+  });
+
+  test.each([
+    ['github', /^::error file=flooding.py/],
+    ['sarif', /"uri": ?"flooding.py"/],
+    ['junit', /<failure /],
+  ])('the %s reporter shows a counterexample', async (reporter, expected) => {
+    const line = `refute flooding.py -n 3 -f 1 -r 1 --reporter ${reporter}`;
+    expect(await inTestProcess(line)).toMatchObject({
+      exit: 1,
+      stdout: expect.stringMatching(expected),
+    });
+  });
+
+  test('show_state and show_message replace repr where they work', async () => {
+    const file = source(`
+class Process(FloodSet):
+    def show_state(self):
+        return f"least {min(self.seen)}"
+def show_message(message):
+    return f"inverse {1 // min(message)}"`);
+    const { stdout } = await inTestProcess(`run ${file} 01 -f 0 --trace`);
+    expect(stdout).toMatch(/p0 +p1: \{0\} +p1: inverse 1 +0 +least 0/);
+  });
+
+  test('a counterexample says so if send changes the state', async () => {
+    const file = source(`
 class Process(FloodSet):
     def send(self, round, to):
         is_new, self.sent = getattr(self, "sent", 0) < round, round
         return self.seen if is_new else None`);
-  expect(sameview(`refute ${file} -n 3 -f 1`).stdout).toContain('send changes the process');
-  const plain = sameview(`refute ${running('pass')} -n 3 -f 1 -r 1`).stdout;
-  expect(plain).toMatch(/^refuted(?!.*send changes)/s);
+    expect((await inTestProcess(`refute ${file} -n 3 -f 1`)).stdout).toContain(
+      'send changes the process',
+    );
+    const plain = (await inTestProcess(`refute ${running('pass')} -n 3 -f 1 -r 1`)).stdout;
+    expect(plain).toMatch(/^refuted(?!.*send changes)/s);
+  });
 });

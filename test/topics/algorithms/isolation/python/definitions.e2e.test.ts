@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
 import { languageOf } from '../../../../../src/topics/algorithms/engine/runtime/language.js';
 import { loadForGrading } from '../../../../../src/topics/algorithms/isolation/load/load.js';
+import { rotated } from '../../../../law.js';
 import { needsPython, pythonFolder } from './python.js';
 
 needsPython();
@@ -90,9 +91,13 @@ async function outcomeOf(source: string, setting: Setting) {
 test.each(Object.entries(WAYS))(
   'each setting takes effect, is listed or is an error: %s',
   async (way, [before, after]) => {
-    for (const [setting, inClass, inModule, usual, exceptions = {}] of PLACES) {
+    const index = Object.keys(WAYS).indexOf(way);
+    for (const [i, [setting, inClass, inModule, usual, exceptions]] of PLACES.entries()) {
+      // Each load starts Python, so CI tries a slip that is always listed in every second way.
+      const isAlwaysListed = usual === 'listed' && !exceptions;
+      if (isAlwaysListed && !rotated([true, false], index + i).includes(true)) continue;
       const source = `${before}\n    ${inClass || 'pass'}\n${after}\n${inModule}`;
-      expect.soft(await outcomeOf(source, setting), source).toBe(exceptions[way] ?? usual);
+      expect.soft(await outcomeOf(source, setting), source).toBe(exceptions?.[way] ?? usual);
     }
   },
 );

@@ -9,11 +9,12 @@ needsPython();
 const { verdict } = pythonFolder();
 
 test.each([
-  // Each plain run imports the file once per process, and these two are slow to import.
+  // Each plain run imports the file once per process, so CI uses two processes where it can.
   ['Typed', 'ordinary_types', IS_THOROUGH ? 3 : 2],
   ['Libraries', 'ordinary_libraries', IS_THOROUGH ? 3 : 2],
-  ['Sentinels', 'ordinary_objects', 3],
-  ['Handlers', 'ordinary_objects', 3],
+  ['Sentinels', 'ordinary_objects', IS_THOROUGH ? 3 : 2],
+  ['Handlers', 'ordinary_objects', IS_THOROUGH ? 3 : 2],
+  // These two need a second receiver.
   ['SpoilsMessages', 'ordinary_objects', 3],
   ['ChangesInSend', 'ordinary_objects', 3],
 ])('%s is proven with f+1 rounds, and refuted with f', async (name, file, n) => {

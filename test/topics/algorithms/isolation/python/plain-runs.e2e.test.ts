@@ -1,6 +1,7 @@
 import { chmodSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../../app/cli/sameview.js';
+import { rotated } from '../../../../law.js';
 import { recentPython } from '../../../../tool.js';
 import { searchInTestProcess } from '../in-test-process.js';
 import { needsPython, pythonFolder } from './python.js';
@@ -51,7 +52,7 @@ test.each([
   },
 );
 
-test.each([
+const UNCOPYABLE = [
   ['self.extra holds a generator object', '', '(it for it in range(3))'],
   ['self.extra holds a lock object', 'import queue', 'queue.Queue()'],
   [
@@ -59,13 +60,21 @@ test.each([
     'class Key:\n def __init__(s): s.a = 1; s.all = {s}\n def __hash__(s): return s.a',
     'Key()',
   ],
-])(
+] as const;
+
+test.each(UNCOPYABLE)(
   'the search rebuilds a state by replaying its messages, not by copying, if %s',
   async (reason, declarations, value) => {
     const code = holding(declarations, value);
     expect(await refuting(code)).toMatch(new RegExp(`^proven.*histories, because ${reason}`, 's'));
     expect(await refuting(code, '-n 3 -f 1 -r 1')).toMatch(/^refuted/);
-    expect(await refuting(code, '-n 4 -f 1')).toMatch(/^proven/);
+  },
+);
+
+test.each(rotated(UNCOPYABLE, 0))(
+  'replaying messages also gives a proof for four processes if %s',
+  async (_, declarations, value) => {
+    expect(await refuting(holding(declarations, value), '-n 4 -f 1')).toMatch(/^proven/);
   },
 );
 
