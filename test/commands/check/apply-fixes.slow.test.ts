@@ -18,7 +18,7 @@ import { MemoryFiles } from '../../../src/commands/framework/host/memory-files.j
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
-import { law, posixTest } from '../../law.js';
+import { law, posixTest, rotated } from '../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -81,16 +81,15 @@ const DRAFTS = [
   ['n=3 f=1\n000\n~p1\xa0000 p0@1–p2', '--fix --next'],
 ] as const;
 
-law(
-  [
-    fc.constantFrom(...DRAFTS),
-    fc.constantFrom('', ' # café', ' # 1 – 2 … n'),
-    fc.constantFrom('\n', '\r\n'),
-  ],
-  { numRuns: 24 },
+test.each(
+  DRAFTS.flatMap(([draft, options], i) =>
+    ['', ' # café', ' # 1 – 2 … n'].flatMap((comment, j) =>
+      rotated(['\n', '\r\n'], i + j).map((ending) => ({ draft, options, comment, ending })),
+    ),
+  ),
 )(
-  'a text gets the same fix in UTF-16, and none if it has an invalid byte',
-  async ([draft, options], comment, ending) => {
+  'a text gets the same fix in UTF-16, and none if it has an invalid byte (%#)',
+  async ({ draft, options, comment, ending }) => {
     const text = `sameview/chain 1\n${draft}${comment}\n`.replaceAll('\n', ending);
     const fixedFile = async (bytes: Buffer): Promise<Buffer> => {
       const path = join(folder, 'a.chain');

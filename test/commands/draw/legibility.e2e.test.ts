@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 import type { KindName } from '../../draw/output/figure-kinds.js';
 
@@ -37,9 +37,20 @@ const COMMANDS: Record<KindName, readonly string[]> = {
   levels: ['draw -n 4 -f 2 --levels', 'draw -n 5 -f 3 --levels', `draw ${TWO_CRASHES} --levels`],
 };
 
+const outputs = new Map<string, ReturnType<typeof sameview>>();
+
+afterAll(() => outputs.clear());
+
+/** Runs each command only once, because several tests examine the same figure. */
+function outputOf(line: string) {
+  const output = outputs.get(line) ?? sameview(line);
+  outputs.set(line, output);
+  return output;
+}
+
 /** The sizes in points of a TikZ figure's pictures, and of its smallest text. */
 async function measured(line: string) {
-  const { stdout, stderr } = await sameview(`${line} --format tikz`);
+  const { stdout, stderr } = await outputOf(`${line} --format tikz`);
   const pictures = [...stdout.matchAll(/\[x=([\d.]+)pt.*?rectangle \((.*?),(.*?)\);/gs)].map(
     ([, unit, width, height]) => ({
       width: Number(unit) * Number(width),
@@ -84,7 +95,7 @@ test.each(Object.values(COMMANDS).flat())(
 test.each(Object.values(COMMANDS).flat())(
   '%s has no slide with an unlabelled drawing, and shows each text in 8 pt',
   async (line) => {
-    const { stdout } = await sameview(`${line} --format beamer`);
+    const { stdout } = await outputOf(`${line} --format beamer`);
     for (const show of stdout.split('\\else % 16:9')) {
       expect(smallestText(show)).toBeGreaterThanOrEqual(8);
       expect(smallestText(show)).toBeLessThan(12);
@@ -99,7 +110,7 @@ const { outline: _lists, ...WITH_DIAGRAMS } = COMMANDS;
 test.each([...Object.values(WITH_DIAGRAMS).flat(), 'draw -n 4 -f 2 --detour --blank-witnesses'])(
   '%s has no overlay with only words',
   async (line) => {
-    const { stdout } = await sameview(`${line} --format beamer`);
+    const { stdout } = await outputOf(`${line} --format beamer`);
     const pictures = stdout.split('\\resizebox{\\linewidth}').slice(1);
     expect(pictures).not.toHaveLength(0);
     expect(pictures.findIndex((picture) => !DIAGRAM_PART.test(picture))).toBe(-1);
@@ -117,7 +128,7 @@ test.each([
     const { pictures, smallest } = await measured(`draw -n ${n} -f ${f}`);
     expect(smallest).toBeGreaterThanOrEqual(7);
     expect(pictures.reduce((sum, it) => sum + it.height, 0)).toBeLessThanOrEqual(598);
-    const { stdout } = await sameview(`draw -n ${n} -f ${f} --format beamer`);
+    const { stdout } = await outputOf(`draw -n ${n} -f ${f} --format beamer`);
     for (const show of stdout.split('\\else % 16:9')) {
       const slides = show.split('\\only<');
       const first = slides.findIndex((it) => ROW_HEADING.test(it));
@@ -128,7 +139,7 @@ test.each([
 );
 
 test.each([3, 4, 5])('a counterexample with %i processes is one slide', async (n) => {
-  const { stdout } = await sameview(`refute floodset -n ${n} -f 1 -r 1 --format beamer`);
+  const { stdout } = await outputOf(`refute floodset -n ${n} -f 1 -r 1 --format beamer`);
   expect(new Set(stdout.match(/only<\d+/g))).toEqual(new Set(['only<1']));
 });
 

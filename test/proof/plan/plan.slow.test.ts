@@ -13,11 +13,17 @@ const range = (length: number) => [...Array(length).keys()];
 
 /** The messages that a process which runs in both executions receives in only one. */
 function changed({ n, rounds }: Model, a: Execution, b: Execution) {
-  return range(n * n * rounds)
-    .map((i) => [i % n, Math.floor(i / n) % n, 1 + Math.floor(i / n / n)] as const)
-    .filter(([from, to, round]) => from !== to && isUp(a, to, round) && isUp(b, to, round))
-    .filter((it) => isDelivered(a, ...it) !== isDelivered(b, ...it))
-    .map(([from, to, round]) => ({ from, to, round, isLost: isDelivered(a, from, to, round) }));
+  const messages = [];
+  for (let round = 1; round <= rounds; round++) {
+    for (const to of range(n).filter((p) => isUp(a, p, round) && isUp(b, p, round))) {
+      for (let from = 0; from < n; from++) {
+        const isLost = isDelivered(a, from, to, round);
+        if (from !== to && isLost !== isDelivered(b, from, to, round))
+          messages.push({ from, to, round, isLost });
+      }
+    }
+  }
+  return messages;
 }
 
 /** A link as a word: lose or restore, its round, and whether it changes several messages. */
@@ -54,8 +60,17 @@ function endsOf(it: Replay, words: readonly string[], starts: readonly number[])
 const matches = (it: Replay, words: readonly string[]) =>
   endsOf(it, words, [0]).includes(words.length);
 
+const replays = new WeakMap<PlanStep, Replay>();
+
+/** Replays each step only once, however often it is cited. */
+function replay(step: PlanStep, words: readonly string[]): Replay {
+  const links = replays.get(step) ?? replayRow(step, words);
+  replays.set(step, links);
+  return links;
+}
+
 /** Replays a step from what its row shows, and checks the links of each of its signs. */
-function replay({ continues, signs }: PlanStep, words: readonly string[]): Replay {
+function replayRow({ continues, signs }: PlanStep, words: readonly string[]): Replay {
   let done = continues
     ? [{ from: continues.segment.level.from, links: replay(continues, words) }]
     : [];

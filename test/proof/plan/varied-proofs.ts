@@ -110,9 +110,8 @@ function executionsOf(toggles: readonly Toggle[], { n }: Model): readonly Execut
   const lost = new Map<string, { from: number; to: number; round: number }>();
   const inputs = all.map(() => 0);
   const current = (): Execution => {
-    const ends = all.map((p) =>
-      Math.min(...[...lost.values()].flatMap((it) => (it.from === p ? it.round : []))),
-    );
+    const ends = all.map(() => Number.POSITIVE_INFINITY);
+    for (const { from, round } of lost.values()) ends[from] = Math.min(ends[from]!, round);
     const crashes = all
       .filter((p) => Number.isFinite(ends[p]))
       .map((process) => {

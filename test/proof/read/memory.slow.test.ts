@@ -68,17 +68,19 @@ test.each(sampled(CHAINS))(
   async (format, executions, _, spoil) => {
     const checker = new Checker(MODEL);
     const used: number[] = [];
+    // Three early and three late samples, because each costs a full garbage collection.
+    const samples = [1, 3, 5, 11, 13, 15].map((sixteenths) => (sixteenths * executions) / 16);
     const result = await readChain(endless(format, executions, spoil), {
       model: () => undefined,
       execution: (execution, witness) => {
-        if (checker.count % (executions / 8) === executions / 16) used.push(inUse());
+        if (samples.includes(checker.count)) used.push(inUse());
         return checker.push(execution, witness)?.fault.path;
       },
     });
     expect(result.kind).toBe('complete');
     expect(checker.verdict()).toMatchObject({ kind: 'accepted', links: executions - 1 });
     // Unreferenced buffers are sometimes freed a little later than they are collected.
-    const [early, late] = [Math.min(...used.slice(0, 3)), Math.min(...used.slice(5))];
+    const [early, late] = [Math.min(...used.slice(0, 3)), Math.min(...used.slice(3))];
     expect(late - early).toBeLessThan(4e6);
   },
 );

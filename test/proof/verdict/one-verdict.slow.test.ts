@@ -106,7 +106,17 @@ const ALMOST_COMMIT =
 const examples: [string][] = [[WITHOUT_MODEL], [ALMOST_COMMIT]];
 const forEveryText = law([text], { numRuns: draws(2400), examples });
 
+/** Many edits change nothing or ignore their place, so the same text is often drawn again. */
+const passed = new Set<string>();
+
 forEveryText('every interface gives the same verdict', async (stdin) => {
+  if (!passed.has(stdin)) {
+    await expectOneVerdict(stdin);
+    passed.add(stdin);
+  }
+});
+
+async function expectOneVerdict(stdin: string): Promise<void> {
   const { word, shortfalls, exit, data, hints } = await commandVerdict('check -', stdin);
   expect(shortfalls.length > 0).toBe(word === 'unfinished');
   expect((await commandVerdict('verify -', stdin)).word).toBe(word);
@@ -144,4 +154,4 @@ forEveryText('every interface gives the same verdict', async (stdin) => {
   const expanded = await sameview('expand -', { stdin });
   const hasNote = /^note: .*(unfinished|sketch|rejected)/m.test(expanded.stderr);
   expect(expanded.exit === 0 && !hasNote).toBe(word === 'accepted');
-});
+}
