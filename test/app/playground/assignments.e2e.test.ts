@@ -6,14 +6,15 @@ import { formatSession, type Session } from '../../../src/app/playground/session
 import { sharedChromium, type Visit } from '../../explorer/browser/chromium.js';
 import { editorText, PHONE } from '../../explorer/browser/tapping.js';
 import { sharedFolder, writerIn } from '../../folder.js';
-import { assertLaw, draws } from '../../law.js';
+import { assertLaw, draws, IS_THOROUGH } from '../../law.js';
 import { sameview } from '../cli/sameview.js';
+import { PAGE, sharedPage } from './shared-page.js';
 
-const PAGE = new URL('../../../dist/playground.html', import.meta.url).href;
 const SHEET = 'worksheet --exercises witness -o hw.html';
 const NO_FILES = { line: 'view 01', files: {} };
 
 const chromium = sharedChromium();
+const follow = sharedPage(chromium);
 const write = writerIn(sharedFolder());
 
 const open = (session: Session, options = {}) =>
@@ -38,7 +39,8 @@ async function enter(visit: Visit, line: string): Promise<void> {
 
 async function reload(visit: Visit): Promise<void> {
   await visit.page.reload();
-  visit.requests.length = 1;
+  // Only the first request for the page is expected at the end.
+  visit.requests.splice(visit.requests.lastIndexOf(PAGE), 1);
   await finished(visit);
 }
 
@@ -58,13 +60,16 @@ function storedFiles(visit: Visit): Promise<Record<string, string>> {
   );
 }
 
+const sheets = new Map<string, string>();
+
 /** The worksheets that the stored assignments give on the command line. */
 async function storedSheets(visit: Visit): Promise<readonly string[]> {
   const texts = Object.values(await storedFiles(visit));
-  const runs = texts.map((text, index) =>
-    sameview(`worksheet ${write(`${index}/hw.assignment.json`, text)} --format html`),
-  );
-  return (await Promise.all(runs)).map(({ stdout }) => stdout);
+  for (const text of texts.filter((it) => !sheets.has(it))) {
+    const path = write(`${sheets.size}/hw.assignment.json`, text);
+    sheets.set(text, (await sameview(`worksheet ${path} --format html`)).stdout);
+  }
+  return texts.map((text) => sheets.get(text)!);
 }
 
 const LINES = {
@@ -92,7 +97,7 @@ const beforeDownload = fc.tuple(
   fc.array(fc.constantFrom<Step>('Undo', 'Undo', 'Redo', 'Enter'), { maxLength: 3 }),
 );
 const sequences = fc
-  .array(beforeDownload, { minLength: 2, maxLength: 4 })
+  .array(beforeDownload, { minLength: 2, maxLength: IS_THOROUGH ? 4 : 2 })
   .map((rounds): Step[] => [
     'plain',
     ...rounds.flatMap((it) => [...it.flat(), 'Download' as const]),
@@ -105,10 +110,9 @@ const EXAMPLES: [Step[]][] = [
 ];
 
 test('the document has the assignment of every worksheet that was downloaded', async () => {
-  const visit = await open(NO_FILES);
   const holds = async (steps: Step[]) => {
-    await visit.page.evaluate((hash) => location.assign(hash), `#${formatSession(NO_FILES)}`);
-    await expect.poll(() => commandLine(visit).inputValue()).toBe(NO_FILES.line);
+    const visit = await follow(NO_FILES);
+    expect(await commandLine(visit).inputValue()).toBe(NO_FILES.line);
     const downloaded: string[] = [];
     for (const step of steps) {
       const sheet = await perform(visit, step);
@@ -125,7 +129,7 @@ test('the document has the assignment of every worksheet that was downloaded', a
 });
 
 test('a result says that the assignment is saved only once it is', async () => {
-  const visit = await open(NO_FILES);
+  const visit = await follow(NO_FILES);
   await type(visit, SHEET);
   expect(await visit.text('.report')).toMatch(/^This is a preview/);
 
@@ -135,7 +139,7 @@ test('a result says that the assignment is saved only once it is', async () => {
 });
 
 test('editing the assignment of a downloaded worksheet keeps a copy of it', async () => {
-  const visit = await open(NO_FILES);
+  const visit = await follow(NO_FILES);
   await enter(visit, SHEET);
   const { text } = await visit.saved('Download hw.html');
   await visit.page.locator('.cm-content').press('Control+End');
@@ -146,7 +150,7 @@ test('editing the assignment of a downloaded worksheet keeps a copy of it', asyn
 });
 
 test('a worksheet is withheld until its assignment may replace an edited one', async () => {
-  const visit = await open(NO_FILES);
+  const visit = await follow(NO_FILES);
   await enter(visit, SHEET);
   const edited = (await editorText(visit)).replace('"points": 1', '"points": 7');
   await visit.page.locator('.cm-content').fill(edited);
@@ -178,7 +182,7 @@ test('if the browser stores nothing, the assignment has to be downloaded first',
 });
 
 test('opened files join an assignment, are graded as suggested, and go into no link', async () => {
-  const visit = await open(NO_FILES);
+  const visit = await follow(NO_FILES);
   await enter(visit, SHEET);
   const [suggested] = /grade .*/.exec(await visit.text('.report'))!;
   const assignment = write('hw.json', await editorText(visit));
@@ -202,25 +206,28 @@ async function openFolder(visit: Visit, path: string): Promise<void> {
   await (await chooser).setFiles(path);
 }
 
-/** Makes a worksheet on the opening screen, and returns what an instructor needs to grade it. */
-async function setHomework() {
+const HOMEWORK = 'worksheet --exercises missing -o hw.html';
+
+/** What an instructor needs to grade the worksheet on the screen. */
+async function homeworkIn(visit: Visit) {
+  const report = await visit.text('.report');
+  const [grade = ''] = /grade .*/.exec(report) ?? [];
+  const [name = ''] = /answer1\.\w+/.exec((await visit.saved('Download hw.html')).text) ?? [];
+  const assignment = write('hw.json', (await storedFiles(visit))['hw.assignment.json']!);
+  const key = await sameview(`worksheet ${assignment} --solution --format form`);
+  return { grade, name, right: key.stdout, wrong: key.stdout.replace(/^~p\d/m, '~p9') };
+}
+
+test('a class is graded from the opening screen, with a folder of submissions', async () => {
   const visit = await chromium.visit(PAGE);
   await finished(visit);
-  await enter(visit, 'worksheet --exercises missing -o hw.html');
+  await enter(visit, HOMEWORK);
   await visit.sees('Saved hw.assignment.json in this document');
   await reload(visit);
   const report = await visit.text('.report');
   expect(report).toMatch(/Keep hw.assignment.json secret.*\n.* --solution -o key.html/);
 
-  const [grade = ''] = /grade .*/.exec(report) ?? [];
-  const [name = ''] = /answer1\.\w+/.exec((await visit.saved('Download hw.html')).text) ?? [];
-  const assignment = write('hw.json', (await storedFiles(visit))['hw.assignment.json']!);
-  const key = await sameview(`worksheet ${assignment} --solution --format form`);
-  return { visit, grade, name, right: key.stdout, wrong: key.stdout.replace(/^~p\d/m, '~p9') };
-}
-
-test('a class is graded from the opening screen, with a folder of submissions', async () => {
-  const { visit, grade, name, right, wrong } = await setHomework();
+  const { grade, name, right, wrong } = await homeworkIn(visit);
   write(`class/ada/${name}`, right);
   write(`class/bob/${name}`, wrong);
   await openFolder(visit, dirname(write('class/.DS_Store', '\0\0\0\x01Bud1\0')));
@@ -233,7 +240,9 @@ test('a class is graded from the opening screen, with a folder of submissions', 
 });
 
 test('Open asks whose a file is if its name is taken, even by the same answer', async () => {
-  const { visit, grade, name, right, wrong } = await setHomework();
+  const visit = await follow(NO_FILES);
+  await enter(visit, HOMEWORK);
+  const { grade, name, right, wrong } = await homeworkIn(visit);
   await openFiles(visit, { [name]: right });
   await visit.sees(`Added submissions/${name}`);
   await openFiles(visit, { [name]: right });
@@ -251,14 +260,14 @@ test('Open asks whose a file is if its name is taken, even by the same answer', 
 
 test('with several assignments, the notice has the command for each', async () => {
   const text = readFileSync('examples/starters/homework.json', 'utf8');
-  const visit = await open({ line: 'view 01', files: { 'a.json': text, 'b.json': text } });
+  const visit = await follow({ line: 'view 01', files: { 'a.json': text, 'b.json': text } });
   await openFiles(visit, { 'ada.txt': 'no' });
   await visit.sees('Added submissions/ada.txt');
   expect(await visit.text('.notice')).toMatch(/\ngrade a.json submissions .*\ngrade b.json /);
 });
 
 test('--redraw replaces an exercise on Enter, and not again on a reload', async () => {
-  const visit = await open(NO_FILES);
+  const visit = await follow(NO_FILES);
   await enter(visit, SHEET);
   const first = await storedFiles(visit);
   await enter(visit, 'worksheet hw.assignment.json --redraw 1 -o hw.html');
@@ -270,7 +279,7 @@ test('--redraw replaces an exercise on Enter, and not again on a reload', async 
 });
 
 test('the error for PDF or PNG suggests a file that the page can write', async () => {
-  const visit = await open(NO_FILES);
+  const visit = await follow(NO_FILES);
   await type(visit, 'worksheet --exercises witness -o hw.pdf');
   expect(await visit.text('.report')).toContain('use -o hw.html');
   await type(visit, 'draw -n 3 -f 1 -o a.png');
@@ -278,7 +287,7 @@ test('the error for PDF or PNG suggests a file that the page can write', async (
 });
 
 test('Open asks before it replaces an edited file', async () => {
-  const visit = await open({ line: 'view 01', files: { 'notes.dat': 'mine' } });
+  const visit = await follow({ line: 'view 01', files: { 'notes.dat': 'mine' } });
   await openFiles(visit, { 'notes.dat': 'theirs' });
   await visit.sees('Nothing was opened yet');
   expect(await editorText(visit)).toBe('mine');
@@ -290,7 +299,7 @@ test('Open asks before it replaces an edited file', async () => {
 
 test('a report below the board of another file names its own', async () => {
   const chain = readFileSync('scenarios/slides/slides-n3-by-hand.chain', 'utf8');
-  const visit = await open({
+  const visit = await follow({
     line: 'check a.chain',
     files: { 'a.chain': chain, 'b.chain': chain },
   });

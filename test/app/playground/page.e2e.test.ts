@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterAll, afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../../src/app/playground/session.js';
 import { sharedChromium, Visit } from '../../explorer/browser/chromium.js';
 import {
@@ -14,47 +13,25 @@ import {
 } from '../../explorer/browser/tapping.js';
 import { largest, thoroughTest } from '../../law.js';
 import { sameview } from '../cli/sameview.js';
-
-const PAGE = fileURLToPath(new URL('../../../dist/playground.html', import.meta.url));
+import { PAGE, sharedPage } from './shared-page.js';
 
 const chromium = sharedChromium();
+const followLink = sharedPage(chromium);
 
 /** Opens the playground, and waits for its first answer. */
 async function open(session?: Session, options = {}): Promise<Visit> {
   const hash = session === undefined ? '' : `#${formatSession(session)}`;
-  const visit = await chromium.visit(`${pathToFileURL(PAGE).href}${hash}`, options);
+  const visit = await chromium.visit(`${PAGE}${hash}`, options);
   await answered(visit);
   return visit;
 }
 
-let shared: Visit | undefined;
-
-/**
- * Follows a link to a session in a page that tests share, because loading the playground takes
- * longer than most tests. Use `open` for a test of loading, of storage or of the window.
- */
-async function follow(session: Session): Promise<Visit> {
-  if (shared === undefined) {
-    shared = await open(session);
-    chromium.visits.pop();
-    return shared;
-  }
-  // Assigning to `location.hash` would fire no event if the previous test had the same session.
-  await shared.page.evaluate((hash) => {
-    history.replaceState(undefined, '', `#${hash}`);
-    dispatchEvent(new Event('hashchange'));
-  }, formatSession(session));
-  await answered(shared);
-  return shared;
+/** Follows a link in the shared page, and waits for its answer. */
+async function follow(...link: Parameters<typeof followLink>): Promise<Visit> {
+  const visit = await followLink(...link);
+  await answered(visit);
+  return visit;
 }
-
-afterEach(({ task }) => {
-  const visit = shared;
-  // A page in which a test has failed could be in any state.
-  if (task.result?.state === 'fail') shared = undefined;
-  expect(visit?.complaints.splice(0) ?? []).toEqual([]);
-});
-afterAll(() => shared?.expectQuiet());
 
 /** Waits until the result belongs to the current input. */
 async function answered({ page }: Visit): Promise<void> {
@@ -64,14 +41,24 @@ async function answered({ page }: Visit): Promise<void> {
 const verdict = (visit: Visit) => visit.text('.verdict');
 const remarks = ({ page }: Visit) => page.locator('.remarks li span').allTextContents();
 
-test('begins with a chain that is accepted and drawn, and sends no requests', async () => {
+const chain = (text: string) => ({ line: 'check a.chain', files: { 'a.chain': text } });
+const ACCEPTED = readFileSync('scenarios/slides/slides-n3-by-hand.chain', 'utf8');
+
+test('begins with a chain that is accepted and drawn, and Back closes its explorer', async () => {
   const visit = await open();
   expect(await verdict(visit)).toBe('Accepted');
   await visit.page.locator('.picture svg').waitFor();
+
+  await visit.click('Explore');
+  await visit.page.locator('dialog').waitFor();
+  await visit.page.frameLocator('iframe').locator('h2.link-title:not(:empty)').waitFor();
+  await visit.page.evaluate(() => history.back());
+  await visit.page.locator('dialog').waitFor({ state: 'hidden' });
+  expect(await verdict(visit)).toBe('Accepted');
 });
 
 test('marks a mistake as the user types, and removes the mark when it is corrected', async () => {
-  const visit = await open();
+  const visit = await follow(chain(ACCEPTED));
   const { page } = visit;
   await page.locator('.cm-line', { hasText: '~p2 000 p0@1' }).click();
   await visit.press('End', '-', 'p', '1');
@@ -84,7 +71,7 @@ test('marks a mistake as the user types, and removes the mark when it is correct
 });
 
 test('keeps the last output while a command runs, but clears the last verdict', async () => {
-  const { page } = await open();
+  const { page } = await follow(chain(ACCEPTED));
   const shown = await page.getByLabel('Command line').evaluate((line) => {
     (line as HTMLInputElement).value += ' -r 2';
     line.dispatchEvent(new Event('input'));
@@ -94,7 +81,7 @@ test('keeps the last output while a command runs, but clears the last verdict', 
 });
 
 test('explains the notation, offers examples, and opens the lesson', async () => {
-  const { page } = await open();
+  const { page } = await follow('chain');
   await page.locator('.cm-line').getByText('~p1').first().hover();
   await page.getByText('Claims that p1 has the same view').waitFor();
   await page.getByLabel('Examples').selectOption('An input changes too early');
@@ -129,8 +116,7 @@ test('points to the documentation site when asked to run Python', async () => {
 });
 
 test('refutes an algorithm with too few rounds and shows the counterexample', async () => {
-  const visit = await open();
-  await visit.click('Algorithm');
+  const visit = await follow('algorithm');
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
   await visit.page.locator('.picture svg').waitFor();
   expect(await visit.text('.picture svg title')).toContain('two rounds of voting');
@@ -143,19 +129,9 @@ test('refutes an algorithm with too few rounds and shows the counterexample', as
   await explorer.locator('h2.link-title:not(:empty)').waitFor();
 });
 
-test('Back closes the explorer, and stays in the playground', async () => {
-  const visit = await open();
-  await visit.click('Explore');
-  await visit.page.locator('dialog').waitFor();
-  await visit.page.frameLocator('iframe').locator('h2.link-title:not(:empty)').waitFor();
-  await visit.page.evaluate(() => history.back());
-  await visit.page.locator('dialog').waitFor({ state: 'hidden' });
-  expect(await verdict(visit)).toBe('Accepted');
-});
-
 test('a shared URL restores the files and the command line', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p0 000 p0@1\n' };
-  const visit = await open({ line: 'check mine.chain', files });
+  const visit = await follow({ line: 'check mine.chain', files });
   expect(await remarks(visit)).toEqual([expect.stringContaining('link.witness-faulty')]);
 });
 
@@ -163,7 +139,6 @@ const MINE = LOOPS.replace('receive(own) { for (;;); }', 'receive: (own) => own'
 const mine = (text: string) => ({ line: 'refute ./mine.js -n 3 -f 1', files: { 'mine.js': text } });
 
 const UNFINISHED = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n';
-const chain = (text: string) => ({ line: 'check a.chain', files: { 'a.chain': text } });
 
 async function append(visit: Visit, text: string): Promise<void> {
   await visit.page.locator('.cm-content').focus();
@@ -230,7 +205,7 @@ test('links and examples are separate documents, which leave other windows alone
 });
 
 test('a link whose document is missing says only that, and offers the last one', async () => {
-  const first = await open(chain(UNFINISHED));
+  const first = await follow(chain(UNFINISHED));
   await append(first, '# mine');
   await first.page.evaluate(() => location.assign('#chain/123'));
   await first.sees('document is missing');
@@ -240,7 +215,7 @@ test('a link whose document is missing says only that, and offers the last one',
 });
 
 test('the playground reopens the document that was edited last, in whatever tab', async () => {
-  const first = await open();
+  const first = await follow(chain(UNFINISHED));
   await append(first, '# earlier');
   await first.page.getByLabel('Examples').selectOption('Rolling back after a bank crashes');
   await append(first, '# later');
@@ -251,14 +226,14 @@ test('the playground reopens the document that was edited last, in whatever tab'
 });
 
 test('the work that release 1.3 stored opens with its undo history', async () => {
-  const first = await open();
+  const visit = await chromium.visit('about:blank');
   const stored = JSON.stringify({ past: [chain('old')], current: chain(UNFINISHED), future: [] });
-  await first.page.evaluate((it) => localStorage.setItem('sameview/chain', it), stored);
-  const second = await otherWindow(first);
-  expect(await editorText(second)).toBe(UNFINISHED);
-  await second.click('Undo');
-  expect(await editorText(second)).toBe('old');
-  await second.page.close();
+  await visit.page.addInitScript((it) => localStorage.setItem('sameview/chain', it), stored);
+  await visit.page.goto(`${PAGE}#chain`);
+  await answered(visit);
+  expect(await editorText(visit)).toBe(UNFINISHED);
+  await visit.click('Undo');
+  expect(await editorText(visit)).toBe('old');
 });
 
 test.each([
@@ -467,7 +442,7 @@ thoroughTest(
 test('on a phone, the verdict is in view below a long text', async () => {
   const files = { 'mine.chain': `sameview/chain 1\nn=3 f=1 rounds=1\n${'\n'.repeat(400)}000\n` };
   const line = 'check mine.chain';
-  const { page } = await open({ line, files }, { viewport: { width: 390, height: 760 } });
+  const { page } = await follow({ line, files }, { width: 390, height: 760 });
   const box = await page.locator('.verdict').boundingBox();
   expect(box?.y).toBeLessThan(740);
 });
@@ -475,7 +450,7 @@ test('on a phone, the verdict is in view below a long text', async () => {
 test('on a small phone, a rejected text keeps five lines above the verdict', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=4 f=2\n0000\n~p1 1000 p0@2\n' };
   const viewport = { width: 375, height: 667 };
-  const { page } = await open({ line: 'check mine.chain', files }, { viewport });
+  const { page } = await follow({ line: 'check mine.chain', files }, viewport);
   const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
 
   const editor = await boxOf('.editor');
@@ -495,7 +470,7 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
 );
 
 test('is smaller than 2 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(2 * 2 ** 20);
+  expect(gzipSync(readFileSync(new URL(PAGE))).length).toBeLessThan(2 * 2 ** 20);
 });
 
 const STATEMENTS = `sameview/chain 1
@@ -527,7 +502,7 @@ test('a loop that prints reaches the time limit, and objects are printed as in N
     name: 'loop', rounds: () => 1, init: () => 0, send: () => 0, decide: () => 0,
     receive() { for (;;) console.log('%s:', 'state', { seen: [1] }); },
   };`;
-  const visit = await open({
+  const visit = await follow({
     line: 'refute a.js -n 3 -f 1 --timeout 1',
     files: { 'a.js': source },
   });
@@ -536,11 +511,11 @@ test('a loop that prints reaches the time limit, and objects are printed as in N
 });
 
 test('a file that -o writes can be downloaded, and a saved figure has its --width', async () => {
-  const visit = await open({ line: 'generate -n 3 -f 1 -o mine.chain', files: {} });
+  const visit = await follow({ line: 'generate -n 3 -f 1 -o mine.chain', files: {} });
   const file = await visit.saved('Download mine.chain');
   expect(file).toEqual({ name: 'mine.chain', text: expect.stringContaining('sameview/chain') });
 
-  const drawn = await open({ line: 'draw -n 3 -f 1 --width 1500', files: {} });
+  const drawn = await follow({ line: 'draw -n 3 -f 1 --width 1500', files: {} });
   const { stdout } = await sameview('draw -n 3 -f 1 --width 1500 --format svg');
   expect((await drawn.saved('Save figure')).text).toBe(stdout);
 });
