@@ -4,6 +4,7 @@ import { TOPICS } from '../../src/app/topics.js';
 import { CODES, type Code } from '../../src/support/input/codes.js';
 import type { recoveryCode } from '../../src/topics/rollback-recovery/codes.js';
 import { ALL_CODES } from '../known-code.js';
+import { slowTest } from '../law.js';
 
 test('the compiler rejects a code that is unknown, or belongs to another topic', () => {
   type Accepted = Parameters<typeof recoveryCode>[0];
@@ -20,7 +21,7 @@ test('no two tables give a code different meanings', async () => {
 });
 
 // The compiler lets any string be compared with a topic's code.
-test('the sources compare a code only with codes that exist', () => {
+slowTest('the sources compare a code only with codes that exist', () => {
   const comparison = /(?:[cC]ode [!=]==|case) '(?!commander\.)([a-z]+\.[a-z-]+)'/g;
   const compared = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))

@@ -122,7 +122,7 @@ test.each([
   },
 );
 
-test('solve writes a chain that check accepts, its figure, and the algorithm', async () => {
+slowTest('solve writes a chain that check accepts, its figure, and the algorithm', async () => {
   const question = '-n 2 -f 1 --failures send-omission --uniform --validity commit';
   const { written } = await run(`solve ${question} --chain a.chain -o a.svg --algorithm a.mjs`);
   const textOf = (name: string) => Buffer.from(written[name]!).toString();

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatExecution } from '../../src/model/notation/notation.js';
 import { sameview } from '../app/cli/sameview.js';
+import { slowTest } from '../law.js';
 
 /* The lemma of docs/general-proofs.md. `check` has the kernel confirm each chain it fills in. */
 
@@ -41,11 +42,12 @@ test('with at most k−1 earlier crashes, a process can be silenced from round k
     { numRuns: 40, endOnFailure: true },
   ));
 
-test('with k earlier crashes, it cannot, although the crash itself is allowed', () =>
+slowTest('with k earlier crashes, it cannot, although the crash itself is allowed', () =>
   fc.assert(
     fc.asyncProperty(instances(2, fc.constant), async (stdin) => {
       const { exit, stdout } = await sameview('check - --hints few --allow-gaps', { stdin });
       expect([exit, stdout]).toEqual([1, expect.stringContaining('no chain')]);
     }),
     { numRuns: 40, endOnFailure: true },
-  ));
+  ),
+);

@@ -13,7 +13,7 @@ test('no worker pool is created for a single job', () => {
   expect(checkPool(1)).toBeUndefined();
 });
 
-test('a worker pool returns the right result for each task', async () => {
+slowTest('a worker pool returns the right result for each task', async () => {
   const pool = checkPool(2)!;
   const sizes = [140n, 1n, 77n, 2n, 30n];
   const results = await Promise.all(

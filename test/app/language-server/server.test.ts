@@ -132,7 +132,7 @@ test('a finished chain from all 1 to all 0 has no diagnostics', async () => {
   await editor.close();
 });
 
-test('an unfinished chain has its goals at its end, and code actions finish it', async () => {
+slowTest('an unfinished chain has its goals at its end, and code actions finish it', async () => {
   const editor = await Editor.open('answer.chain');
   let document = TextDocument.create(editor.uri, 'chain', 0, HEAD);
   const [note] = await editor.write(HEAD);
@@ -155,13 +155,16 @@ test('an unfinished chain has its goals at its end, and code actions finish it',
   await editor.close();
 });
 
-test('an invalid link without a fix gets the next step of the execution before it', async () => {
-  const editor = await Editor.open('answer.chain');
-  await editor.write('sameview/chain 1\nn=4 f=2\n0000\n~ 1110 p3@1\n');
-  const actions = await editor.askAt<CodeAction[]>('codeAction', 3, 0);
-  expect(actions.map(({ title }) => title)).toEqual(['Insert the next step after line 3']);
-  await editor.close();
-});
+slowTest(
+  'an invalid link without a fix gets the next step of the execution before it',
+  async () => {
+    const editor = await Editor.open('answer.chain');
+    await editor.write('sameview/chain 1\nn=4 f=2\n0000\n~ 1110 p3@1\n');
+    const actions = await editor.askAt<CodeAction[]>('codeAction', 3, 0);
+    expect(actions.map(({ title }) => title)).toEqual(['Insert the next step after line 3']);
+    await editor.close();
+  },
+);
 
 test('completion offers all correct processes as witnesses on an unfinished line', async () => {
   const editor = await Editor.open('answer.chain');

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { generate, verify } from '../../../src/index.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { sameview } from '../cli/sameview.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;
@@ -26,7 +26,7 @@ const question = fc.constantFrom<Record<string, number | string>>(
   { n: '3..4', f: 1 },
 );
 
-law([text, question], { numRuns: draws(400) })(
+slowLaw([text, question], { numRuns: draws(400) })(
   'verify gives the verdict and the diagnostics of the command',
   async (stdin, options) => {
     const flags = Object.entries(options).map(([key, value]) => `-${key} ${value}`);

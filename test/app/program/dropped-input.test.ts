@@ -7,6 +7,7 @@ import { traitsOf } from '../../../src/commands/framework/declare/option.js';
 import { everyCommand } from '../../commands/every-command.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
+import { slowTest } from '../../law.js';
 import { sameview } from '../cli/sameview.js';
 
 const write = writerIn(sharedFolder());
@@ -33,7 +34,7 @@ function fateOf(parsed: ParsedLine, option: Option): string {
     : String(Object(parsed).error);
 }
 
-test('if any option is given twice, both values count or there is a usage error', async () => {
+slowTest('if any option is given twice, both values count or there is a usage error', async () => {
   const { commands: hostCommands } = await shellHost(testIo());
   let tried = 0;
   for (const [name, command] of await everyCommand()) {

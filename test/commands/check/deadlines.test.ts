@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 test.each(['-n 4 -f 2', '-n 4..5 -f 2', '-n 4 -f 2 --why', '-'])(
   'check %s leaves a deadline after the last round out of its verdict, and fails without -r',
@@ -32,7 +33,7 @@ test('a deadline for more than f failures is not named, and needs no more rounds
   expect(stderr).toBe('');
 });
 
-test('a range of sizes has every kind of warning that one of its sizes has', async () => {
+slowTest('a range of sizes has every kind of warning that one of its sizes has', async () => {
   const stdin = 'f=1\nα_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i for i ≤ 2\n';
   const { stdout } = await sameview('check - -n 3..5 --deadline 1,2 --json', { stdin });
   expect(JSON.parse(stdout).warnings).toMatchObject([

@@ -86,7 +86,7 @@ test.each([
   });
 });
 
-test('the starter is a proof for one crash, and asks for the inductive step once', async () => {
+slowTest('the starter is a proof for one crash, and asks for the inductive step once', async () => {
   const { stdout, exit } = await check((await sameview('new proof')).stdout, '-f 1..4');
   expect(exit).toBe(1);
   expect(stdout).toMatch(/^accepted: .*f=1/);

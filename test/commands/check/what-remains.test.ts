@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { check } from '../../../src/index.js';
 import { editedLines } from '../../../src/support/input/fix.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const SILENCED = 'n=3 f=1\n000\n~ 000 p0@1-p2\n~ 000 p0@1\n';
 const WRONG_LINK = 'n=4 f=2\n0000\n~ 0000 p0@2-p3\n~ 1111 p3@1\n~ 1111\n';
@@ -30,7 +31,7 @@ describe('the open goals', () => {
     expect(next?.fix).toBeUndefined();
   });
 
-  test('replace the remarks on other problems and claims, but not the hint', async () => {
+  slowTest('replace the remarks on other problems and claims, but not the hint', async () => {
     const { stdout: proof } = await sameview('generate -n 3 -f 1');
     const lines = proof.trimEnd().split('\n');
     const remark = /--problem|--claim|validity/;

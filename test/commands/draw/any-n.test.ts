@@ -2,6 +2,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { draw } from '../../../src/app/library/draw.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, ROOT, writerIn } from '../../folder.js';
+import { slowTest } from '../../law.js';
 
 const folder = emptyFolder();
 
@@ -103,7 +104,7 @@ describe('the looks', () => {
     expect((await drawn('-n any --format tikz')).match(/\\begin\{tikzpicture\}/g)).toHaveLength(1);
   });
 
-  test('each step is a frame with its own title, and has no further overlay', async () => {
+  slowTest('each step is a frame with its own title, and has no further overlay', async () => {
     const slides = await drawn('-n any --format beamer');
     expect(new Set(frameTitles(slides)).size).toBe(11);
     expect(slides.match(/\\begin\{frame\}/g)).toHaveLength(11);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law, slowLaw } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 
 /* An author's label is drawn as it is, and a comment that `generate` has written is not a label. */
 
@@ -50,7 +50,7 @@ test('a comment on the command line is a label, even in the words of the generat
   expect(stdout).toContain('p1 is correct');
 });
 
-law(
+slowLaw(
   [
     fc.constantFrom('-n 4 -f 2', '-n 5 -f 3', '-n 4 -f 2 --failures send-omission'),
     fc.constantFrom('chain', 'json'),

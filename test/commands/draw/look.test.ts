@@ -127,12 +127,15 @@ async function slidesOf(line: string) {
   return lines.map((it) => it.join(' '));
 }
 
-test('the slides of a chain have the assumption, each reason, and the contradiction', async () => {
-  const slides = await slidesOf('-n 3 -f 1');
-  expect(slides[0]).toContain('Suppose that');
-  expect(slides.filter((it) => /Link \d.*has the same view in both/.test(it))).toHaveLength(15);
-  expect(slides.at(-1)).toMatch(/contradiction.*so no algorithm/);
-});
+slowTest(
+  'the slides of a chain have the assumption, each reason, and the contradiction',
+  async () => {
+    const slides = await slidesOf('-n 3 -f 1');
+    expect(slides[0]).toContain('Suppose that');
+    expect(slides.filter((it) => /Link \d.*has the same view in both/.test(it))).toHaveLength(15);
+    expect(slides.at(-1)).toMatch(/contradiction.*so no algorithm/);
+  },
+);
 
 slowTest.each([
   '-n 3 -f 1',

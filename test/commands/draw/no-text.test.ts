@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { draw } from '../../../src/index.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const DETOUR = '-n 4 -f 2 --strip 3..8';
 
@@ -54,7 +55,7 @@ test('a note says if a figure keeps its words', async () => {
   expect(stderr).toContain('no effect on an outline');
 });
 
-test('a slide is titled with its ends, and has no title of ours without words', async () => {
+slowTest('a slide is titled with its ends, and has no title of ours without words', async () => {
   const titleOf = async (options: string) =>
     /\\frametitle\{(.*)\}/.exec(await drawn(`${options} --format beamer`))?.[1];
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { sameview } from '../../../src/app/cli/index.js';
 import { formatExecution, textbook } from '../../../src/index.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowLaw } from '../../law.js';
 
 const PROOF = [...textbook({ n: 4, f: 1, rounds: 1 })].map(({ execution }) =>
   formatExecution(execution),
@@ -28,7 +28,7 @@ const anyBlanks = fc.constantFrom(
   '--blank-executions 1 --blank-witnesses',
 );
 
-law([anyWrongChain, anyBlanks, anyMarks, anyFormat], { numRuns: draws(160) })(
+slowLaw([anyWrongChain, anyBlanks, anyMarks, anyFormat], { numRuns: draws(160) })(
   'a key does not carry a decision past an invalid link',
   async (chain, blanks, marks, format) => {
     const key = await drawn(chain, `${blanks}${marks} --solution --format ${format}`);

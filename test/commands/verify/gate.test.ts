@@ -5,7 +5,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { FAILURES } from '../../../src/model/failures/failure-kinds.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law, premise, rotated, slowTest } from '../../law.js';
+import { draws, law, premise, rotated, slowLaw, slowTest } from '../../law.js';
 import { judge, type Step } from '../../oracle/judge.js';
 
 const REPORTERS = ['human', 'json', 'github', 'sarif', 'junit', 'gradescope'];
@@ -100,7 +100,7 @@ const damaged = fc
     return { proof, draft: { ...draft, steps: draft.steps.slice(0, length) } };
   });
 
-law(
+slowLaw(
   [
     damaged,
     fc.constantFrom(...COMBINATIONS),

@@ -6,7 +6,7 @@ import { check } from '../../../src/app/library/check.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { testIo } from '../../io.js';
-import { posixTest } from '../../law.js';
+import { posixTest, slowTest } from '../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -145,7 +145,7 @@ test('comments for scenarios are ignored, and verify says so', async () => {
   expect((await sameview(['verify', path, '--reporter', 'github'])).stdout).toContain('scenarios');
 });
 
-test('in a folder, a proof is found by its extension or its header', async () => {
+slowTest('in a folder, a proof is found by its extension or its header', async () => {
   const proofs = {
     'a.CHAIN': 'no proof',
     'b.chain.txt': 'n=3 f=1\n000 ~ 111\n',

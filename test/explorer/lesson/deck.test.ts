@@ -6,7 +6,7 @@ import { LessonProgress } from '../../../src/explorer/lesson/progress.js';
 import type { Scene } from '../../../src/explorer/lesson/scene.js';
 import { opening } from '../../../src/explorer/lesson/scenes/opening.js';
 import { BONUS, ENDING, SCENES } from '../../../src/explorer/lesson/scenes.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 
 /** A lesson without a page, which opens at `scene`. */
 function presented(scene: Scene) {
@@ -25,7 +25,7 @@ function presented(scene: Scene) {
 
 const keys = fc.constantFrom('PageDown', 'PageDown', 'PageUp', 'move', 'next scene');
 
-law([fc.constantFrom(...SCENES, ...BONUS), fc.array(keys, { maxLength: 25, size: 'max' })], {
+slowLaw([fc.constantFrom(...SCENES, ...BONUS), fc.array(keys, { maxLength: 25, size: 'max' })], {
   numRuns: draws(100),
 })('PageUp takes back exactly one PageDown, whatever came before', (start, before) => {
   const { deck, clicker, shown } = presented(start);
@@ -47,7 +47,7 @@ law([fc.constantFrom(...SCENES, ...BONUS), fc.array(keys, { maxLength: 25, size:
   }
 });
 
-test('PageDown alone finishes every scene, and does nothing at the ending', () => {
+slowTest('PageDown alone finishes every scene, and does nothing at the ending', () => {
   const { progress, deck, clicker, shown } = presented(opening);
   let last = shown();
   while (deck.place().scene !== ENDING) {

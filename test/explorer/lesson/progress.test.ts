@@ -7,7 +7,7 @@ import {
   firstValue,
   witness,
 } from '../../../src/explorer/lesson/scenes/one-crash.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { reachable } from './reachable.js';
 import { stateOf } from './state-of.js';
 
@@ -21,7 +21,7 @@ function solveByHints(progress: LessonProgress, puzzle: Puzzle): void {
 const attempts = reachable(new LessonProgress().game(witness)).map(({ actions }) => actions);
 const anyAttempt = fc.constantFrom(...attempts);
 
-law([anyAttempt, fc.array(anyAttempt, { maxLength: 4 })], { numRuns: draws(800) })(
+slowLaw([anyAttempt, fc.array(anyAttempt, { maxLength: 4 })], { numRuns: draws(800) })(
   'nothing that is done in one puzzle takes back its progress or that of the next',
   (first, later) => {
     let progress = new LessonProgress();

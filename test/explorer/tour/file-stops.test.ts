@@ -67,7 +67,7 @@ slowTest.each([TWO_CRASHES, SKETCH])(
   },
 );
 
-test('a proof ends with its contradiction, and a sketch does not', async () => {
+slowTest('a proof ends with its contradiction, and a sketch does not', async () => {
   const [proof, sketch] = [stopsOf(await written(TWO_CRASHES)), stopsOf(await written(SKETCH))];
   expect(proof.at(-1)).toMatchObject({ kind: 'contradiction', title: 'The verdict' });
   expect(proof.at(-1)!.text![0]![0]).toBe('Accepted');

@@ -108,16 +108,17 @@ test.each([
   },
 );
 
-test.each([`${PROOFS['one line'][1]}\n~ 2`, `${PROOFS['one line'][1]}\n~ 01010`, '00 ~ 00 p0@1'])(
-  'the hint for %j states no other model than that of the file',
-  async (chain) => {
-    const hint = await hintFor('-', `n=3 f=1\n${chain}`);
-    expect(hint).toMatch(/write (one digit|3 inputs)/);
-    expect(hint).not.toMatch(/n=[^3]/);
-  },
-);
+slowTest.each([
+  `${PROOFS['one line'][1]}\n~ 2`,
+  `${PROOFS['one line'][1]}\n~ 01010`,
+  '00 ~ 00 p0@1',
+])('the hint for %j states no other model than that of the file', async (chain) => {
+  const hint = await hintFor('-', `n=3 f=1\n${chain}`);
+  expect(hint).toMatch(/write (one digit|3 inputs)/);
+  expect(hint).not.toMatch(/n=[^3]/);
+});
 
-test('a statement without instances is rejected only at a size that has no proof', async () => {
+slowTest('a statement without instances is rejected only at a size that has no proof', async () => {
   const tooSmall = await sameview('check - -n 2', { stdin: PROOFS['one line'].join('\n') });
   const empty = await sameview('check -', { stdin: 'n=3 f=1\nα_n^i ~ α^i' });
 

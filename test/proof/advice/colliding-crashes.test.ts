@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 async function checked(statement: string): Promise<string> {
   const { stdout } = await sameview('check - -n 4 -f 2', { stdin: statement });
   return stdout;
 }
 
-test.each([
+slowTest.each([
   ['α^i p_i@2 ≈ α^i p_i@2 p_{n-1}@2 for 0 ≤ i < n', 'i ≠ n-1'],
   ['α_1^i ≈ α_1^i p_k@2 for 0 ≤ i < n, 0 ≤ k < n', 'k ≠ i'],
   ['α_1^{i+1} ≈ α_1^{i+1} p_k@2 for 0 ≤ i < n-1, 0 ≤ k < n', 'k ≠ i+1'],

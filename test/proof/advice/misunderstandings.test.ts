@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const chain = (model: string, ...lines: string[]) =>
   `sameview/chain 3\n${model}\n${lines.join('\n')}\n`;
@@ -74,30 +75,33 @@ test('if the wrong process is silent, the hint says who tells and whom to restor
   expect(hint).toMatch(/^p2 tells the others .* restore p3 first, and then silence p2/);
 });
 
-test('a step that removes one message or changes one input is never told to be split', async () => {
-  const step = fc.record({
-    failures: fc.constantFrom('crash', 'send-omission'),
-    helper: fc.constantFrom('', ' p1@2', ' p2@2-p1', ' p3@2'),
-    ends: fc.constantFrom(
-      ['0000 p0@2', '0000 p0@1-p3'],
-      ['0000 p0@1-p3', '0000 p0@1-p2,p3'],
-      ['0000 p0@1:p1', '0000 p0@1'],
-      ['0000 p0@1:p1', '1000 p0@1:p1'],
-      ['0000', '0010'],
-    ),
-    sign: fc.constantFrom('~', '~p0', '~p1', '~p3'),
-  });
-  let rejected = 0;
-  const isNotSplit = fc.asyncProperty(step, async ({ failures, helper, ends, sign }) => {
-    const line = `${ends[0]}${helper} ${sign} ${ends[1]}${helper}`;
-    const error = await errorIn(chain(`n=4 f=2 failures=${failures}`, line));
-    rejected += Number(error?.code.startsWith('link.') === true);
-    expect(error?.hint ?? '').not.toContain('one change per link');
-  });
+slowTest(
+  'a step that removes one message or changes one input is never told to be split',
+  async () => {
+    const step = fc.record({
+      failures: fc.constantFrom('crash', 'send-omission'),
+      helper: fc.constantFrom('', ' p1@2', ' p2@2-p1', ' p3@2'),
+      ends: fc.constantFrom(
+        ['0000 p0@2', '0000 p0@1-p3'],
+        ['0000 p0@1-p3', '0000 p0@1-p2,p3'],
+        ['0000 p0@1:p1', '0000 p0@1'],
+        ['0000 p0@1:p1', '1000 p0@1:p1'],
+        ['0000', '0010'],
+      ),
+      sign: fc.constantFrom('~', '~p0', '~p1', '~p3'),
+    });
+    let rejected = 0;
+    const isNotSplit = fc.asyncProperty(step, async ({ failures, helper, ends, sign }) => {
+      const line = `${ends[0]}${helper} ${sign} ${ends[1]}${helper}`;
+      const error = await errorIn(chain(`n=4 f=2 failures=${failures}`, line));
+      rejected += Number(error?.code.startsWith('link.') === true);
+      expect(error?.hint ?? '').not.toContain('one change per link');
+    });
 
-  await fc.assert(isNotSplit, { seed: 176, numRuns: 40 });
-  expect(rejected).toBeGreaterThan(10);
-});
+    await fc.assert(isNotSplit, { seed: 176, numRuns: 40 });
+    expect(rejected).toBeGreaterThan(10);
+  },
+);
 
 const INDUCTION = [
   'sameview/proof 1',
@@ -165,7 +169,7 @@ test.each([
   expect((await errorIn(chain(model, ...lines))).hint).toMatch(hint);
 });
 
-test.each([
+slowTest.each([
   ['j', 'C_m ~ A_{k,0}^m', 'A_{k,0}^k ~ A_{k,0}^{k+1}'],
   ['r', 'C_m ~ A_{k,n}^m', 'A_{k,r}^m ~ A_{k,r+1}^m'],
 ])('a definition with the index %s is not bent to fit a statement', async (index, ...lines) => {

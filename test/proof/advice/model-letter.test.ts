@@ -4,6 +4,7 @@ import { replacing } from '../../../src/proof/fix/draft.js';
 import { EditGate } from '../../../src/proof/fix/gate.js';
 import { editedLines } from '../../../src/support/input/fix.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 /** The hint for a draft, and its lines after the edit that `--fix` would write. */
 async function advised(model: string, lines: readonly string[]) {
@@ -43,7 +44,7 @@ test('a statement that counts with r is renamed, even if shifting r would be a p
   expect(edited).toEqual(['α_k^i ~ α_{k+1}^i', ...rest]);
 });
 
-test('an r that does mean the last round keeps its name', async () => {
+slowTest('an r that does mean the last round keeps its name', async () => {
   const { edited } = await advised('n=4 f=1', [...family('r'), 'X_0 ~ X_0 p0@r-p1']);
   expect(edited).toEqual([...family('j'), 'X_0 ~ X_0 p0@r-p1']);
 });

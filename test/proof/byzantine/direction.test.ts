@@ -5,7 +5,7 @@ import { lyingProof, type NamedWindows } from '../../../src/proof/byzantine/cons
 import { firstWindowFault } from '../../../src/proof/byzantine/direction.js';
 import { formatWindows } from '../../../src/proof/byzantine/format.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { provesLiars } from '../../oracle/windows.js';
 
 const CONSENSUS = lyingProof({ n: 3, f: 1 })!;
@@ -52,7 +52,7 @@ const DAMAGES: readonly Damage[] = [
   },
 ];
 
-law(
+slowLaw(
   [
     fc.constantFrom(CONSENSUS, lyingProof({ n: 4, f: 2 })!, lyingProof({ n: 3, f: 1 }, 'short')!),
     fc.constantFrom(mirrored, reversed),

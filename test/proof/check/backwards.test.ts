@@ -11,7 +11,7 @@ import { explainFaults } from '../../../src/proof/faults/explain-fault.js';
 import type { ChainRequirements } from '../../../src/proof/requirements/requirements.js';
 import type { Step } from '../../../src/similarity/chain/chain.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law, premise } from '../../law.js';
+import { draws, premise, slowLaw } from '../../law.js';
 import { x } from '../../notation.js';
 
 const MODEL = { n: 3, f: 1, rounds: 1 } as const;
@@ -104,7 +104,7 @@ function mirrored(line: string): string {
   );
 }
 
-law(
+slowLaw(
   [
     fc.constantFrom(...MODELS),
     fc.option(fc.tuple(fc.constantFrom(...SPOILERS), fc.nat()), { freq: 3 }),

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const STATEMENT = 'α^i = α_0^i ~ … ~ α_{n-1}^i ~ β_{n-1}^i ~ … ~ β_0^i';
 
@@ -10,7 +11,7 @@ async function checked(clause: string) {
   return { exit, added: Array.from(stdout.matchAll(/^ *\d+ \+ (.*)/gm), ([, line]) => line!) };
 }
 
-test.each(['for 1 ≤ i ≤ n', 'for i = 1, …, n', 'for n ≥ i ≥ 1'])(
+slowTest.each(['for 1 ≤ i ≤ n', 'for i = 1, …, n', 'for n ≥ i ≥ 1'])(
   'a fix for "%s" never shifts its variable',
   async (clause) => {
     const { exit, added } = await checked(clause);

@@ -5,6 +5,7 @@ import { slipsOn } from '../../../src/proof/fix/lemmas/edits.js';
 import { formsHint, syntaxFixes } from '../../../src/proof/fix/lemmas/forms.js';
 import { editedLines } from '../../../src/support/input/fix.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 /** The hint for a line below a lemma's header, and the line after each possible fix. */
 function adviceFor(line: string): { hint: string; fixed: readonly string[] } {
@@ -52,7 +53,7 @@ test('a later unreadable line is listed with its form, or as prose that needs a 
   expect(stdout).toMatch(/:5:\d+: .*"remove p->q in round 1" removes one message/);
 });
 
-test('a corrected line keeps every name and number', () => {
+slowTest('a corrected line keeps every name and number', () => {
   const terms = ['p', 'q', 'p_i', 'victim', 'kill', 'r', 'r+1', 'k-1', 'f', '0', '2'];
   const start = fc.constantFrom('kill (', 'lemma kill (', 'undo', 'remove', 'if', 'to:', 'for');
   const glue = fc.constantFrom(',', ')', '->', ';', '<', 'in round', 'proposes', 'reaches', ':');

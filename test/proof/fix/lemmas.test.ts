@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const PROOF = `sameview/proof 1
 n=4 f=2
@@ -41,7 +42,7 @@ test.each([
   expect(words).toContain(`should ${deleted} be deleted?`);
 });
 
-test('a base case that removes all messages at once is told to take them in turn', async () => {
+slowTest('a base case that removes all messages at once is told to take them in turn', async () => {
   const draft = PROOF.toSpliced(6, 2, '    remove p->others in round k');
   expect(await wordsOf(draft)).toContain('remove the messages one at a time');
   expect(await wordsOf(draft, '--hints few')).not.toContain('one at a time');
@@ -58,7 +59,7 @@ test('a guess that only gets further does not replace the hint that names the ca
   expect(words).not.toContain('did you mean');
 });
 
-test('an edit that only gets further is not offered', async () => {
+slowTest('an edit that only gets further is not offered', async () => {
   const draft = PROOF.with(9, '    silence(p) from round k+2')
     .with(17, '    p proposes 0')
     .with(18, '    undo silence(p) from round 2');

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 const HEADER = 'sameview/chain 1\nn=4 f=2\n';
 
@@ -12,7 +13,7 @@ test('the end of the proof, named by --to, has the same goals as no --to', async
   expect((await report(stdin, '--to', '1111')).next).toEqual((await report(stdin)).next);
 });
 
-test.each([
+slowTest.each([
   ['0000', '0000 p0@2'],
   ['0000', '0000 p0@1-p3'],
   ['1000 p0@1', '1000'],

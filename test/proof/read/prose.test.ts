@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fenceIn } from '../../../src/support/input/code-fence.js';
 import { MAX_PREAMBLE_LINES } from '../../../src/support/input/preamble.js';
-import { law } from '../../law.js';
+import { slowLaw } from '../../law.js';
 import { read } from './reading.js';
 
 const BODY = 'n=3 f=1\n000\n~p1 000 p0@1-p2\n~p2 000 p0@1\n';
@@ -30,13 +30,16 @@ const fences = fc
     closing: ' '.repeat(marker.length) + character.repeat(length + extra),
   }));
 
-law([prose, fences])('any prose may surround a chain in any code fence', async (text, fence) => {
-  const document = `${text}${fence.opening}\n${CHAIN}${fence.closing}\nThat is all.\n`;
-  const { result, steps } = await readText(document);
+slowLaw([prose, fences])(
+  'any prose may surround a chain in any code fence',
+  async (text, fence) => {
+    const document = `${text}${fence.opening}\n${CHAIN}${fence.closing}\nThat is all.\n`;
+    const { result, steps } = await readText(document);
 
-  expect(result.kind).not.toBe('invalid');
-  expect(steps).toEqual((await readText(CHAIN)).steps);
-});
+    expect(result.kind).not.toBe('invalid');
+    expect(steps).toEqual((await readText(CHAIN)).steps);
+  },
+);
 
 test('JSON may be in a fence of tildes', async () => {
   const model = { n: 3, f: 1, rounds: 1 };

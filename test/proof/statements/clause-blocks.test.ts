@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import { wordsOf } from '../../../src/proof/statements/examples.js';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 import { instancesIn, outcomeOf } from './outcome.js';
 
 type Values = Readonly<Record<string, number>>;
@@ -87,7 +87,9 @@ interface Reached {
   readonly keys: ReadonlySet<string>;
 }
 
-law([fc.array(loopWithin([], 3), { minLength: 1, maxLength: 2 }), style], { numRuns: draws(300) })(
+slowLaw([fc.array(loopWithin([], 3), { minLength: 1, maxLength: 2 }), style], {
+  numRuns: draws(300),
+})(
   'nested clauses give each statement the values that plain loops give it',
   async (loops, { heading, indent, separator }) => {
     const lines = loops.flatMap((loop) => linesOf(loop, heading, indent));
@@ -118,7 +120,7 @@ const proofFor = (processes: string, messages = 'j = 0 to n-2'): string =>
     '  α_{n-1}^i ~ β_{n-1}^i',
   ].join('\n');
 
-test('verify accepts nested clauses only if they treat every process', async () => {
+slowTest('verify accepts nested clauses only if they treat every process', async () => {
   const whole = await sameview('verify -', { stdin: proofFor('0 to n-1') });
   expect(whole.stdout).toMatch(/^accepted: a valid chain of 28 links/);
 
@@ -127,7 +129,7 @@ test('verify accepts nested clauses only if they treat every process', async () 
   expect(part.stdout).toContain('not verified');
 });
 
-test('a fix may correct a heading', async () => {
+slowTest('a fix may correct a heading', async () => {
   const { stdout } = await sameview('check -', { stdin: proofFor('0 to n-1', '0 ≤ j < n') });
   expect(stdout).toMatch(/did you mean .* on line 4\?/);
 });

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Definitions } from '../../../src/model/notation/definitions.js';
+import { slowTest } from '../../law.js';
 import { outcomeOf } from './outcome.js';
 
 /** Checks a statement, and counts how many of the executions that it names are built. */
@@ -29,7 +30,7 @@ async function checked(
   return { isRefused: outcome.includes('chain.too-large'), built };
 }
 
-test('statements beyond the limit are rejected before their executions are built', async () => {
+slowTest('statements beyond the limit are rejected before their executions are built', async () => {
   const { isRefused, built } = await checked(1000, 'α_j^i ~ α_{j+1}^i for j ≤ 10');
   expect(isRefused).toBe(true);
   expect(built).toBeLessThan(20);

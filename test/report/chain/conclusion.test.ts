@@ -81,7 +81,7 @@ test.each([
   expect((await sameview(line)).stdout).toContain(words);
 });
 
-test('JSON keeps long counts and inputs whole, also in its conclusion', async () => {
+slowTest('JSON keeps long counts and inputs whole, also in its conclusion', async () => {
   const { links, start, conclusion } = JSON.parse(
     (await sameview('check -n 100 -f 98 --json')).stdout,
   );

@@ -4,7 +4,7 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import { viewOf } from '../../../src/model/view.js';
 import { processView, renderProcessView } from '../../../src/report/chain/process-view.js';
 import { anExecution, smallVariant } from '../../arbitraries.js';
-import { law, premise } from '../../law.js';
+import { law, premise, slowLaw } from '../../law.js';
 import { isUp, nestedView, sendersTo } from '../../oracle/views.js';
 
 const any = smallVariant
@@ -49,7 +49,7 @@ const aLargeExecution = fc
     };
   });
 
-law([aLargeExecution, fc.nat(N - 1), fc.nat(1)], { numRuns: 30 })(
+slowLaw([aLargeExecution, fc.nat(N - 1), fc.nat(1)], { numRuns: 30 })(
   'expanding the abbreviations in a view gives every round, sender and input',
   (execution, process, first) => {
     const model = { n: N, f: 45, rounds: 45 };

@@ -12,7 +12,7 @@ import { textbook } from '../../../src/similarity/generate/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { stretch } from '../../draw/examples.js';
-import { draws, law, slowTest } from '../../law.js';
+import { draws, law, slowLaw, slowTest } from '../../law.js';
 import type { Step } from '../../oracle/judge.js';
 
 const whole = (n: number, options = {}) => {
@@ -71,7 +71,7 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
     return { value, reason, required: here === value ? undefined : here };
   }
 
-  law([walks, fc.nat()], { numRuns: draws(200) })(
+  slowLaw([walks, fc.nat()], { numRuns: draws(200) })(
     'in any part of a file are exactly those that validity and accepted links imply',
     async ({ model, walk }, skipped) => {
       const lines = walk.map(({ execution, witness }, i) => {

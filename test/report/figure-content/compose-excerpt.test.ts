@@ -24,7 +24,7 @@ import { runToEnd } from '../../../src/support/work.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { anExecution } from '../../arbitraries.js';
 import { placed } from '../../draw/placed.js';
-import { draws, law, premise, slowLaw, slowTest } from '../../law.js';
+import { draws, premise, slowLaw, slowTest } from '../../law.js';
 import { isDelivered, isUp } from '../../oracle/views.js';
 
 /** A part of a student's proof, which takes the senders and their receivers in any order. */
@@ -114,7 +114,7 @@ slowLaw([excerpts])('a table’s diagrams, labels and note determine every execu
   }
 });
 
-law([excerpts, fc.integer({ min: 40, max: 160 })], { numRuns: draws(200) })(
+slowLaw([excerpts, fc.integer({ min: 40, max: 160 })], { numRuns: draws(200) })(
   'the text of a table determines every execution at any width',
   (excerpt, width) => {
     const table = tableOf(excerpt);
@@ -327,7 +327,7 @@ test.each([
   },
 );
 
-test('the smallest proof takes at most 32 lines of 80 columns', async () => {
+slowTest('the smallest proof takes at most 32 lines of 80 columns', async () => {
   expect((await sameview('draw -n 3 -f 1')).stdout).toMatch(/^(.{0,80}\n){20,32}$/);
 });
 

@@ -6,7 +6,7 @@ import { sameview } from '../../../src/app/cli/index.js';
 import { hover } from '../../../src/app/language-server/hover.js';
 import { completeWitness } from '../../../src/app/language-server/witness-edits.js';
 import { choicesIn } from '../../../src/topics/teaching/grading/mark-form.js';
-import { draws, slowLaw } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 
 const up = (text: string) => text.replace(/\bp(\d)/g, (_, digit) => `p${Number(digit) + 1}`);
 const HEAD = 'sameview/chain 1\nn=3 f=1 rounds=1';
@@ -22,7 +22,7 @@ async function printed(line: string, stdin = ''): Promise<string> {
 
 const withoutFirst = (text: string) => text.replaceAll(' --first 1', '');
 
-test('a chain numbered from p1 gets a fix that numbers its links from p1', async () => {
+slowTest('a chain numbered from p1 gets a fix that numbers its links from p1', async () => {
   const body = '\n000\n~p0 000 p1@1:p0\n~p0 000 p0@1-p1\n';
   const usual = up(await printed('check -', HEAD + body));
   expect(usual).toContain('Did you leave out');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { jsonDocument } from '../../../src/support/text/json.js';
 import { jsonChunks } from '../../../src/support/text/json-chunks.js';
-import { draws } from '../../law.js';
+import { draws, slowTest } from '../../law.js';
 
 const item = fc.oneof(fc.jsonValue({ stringUnit: 'binary' }), fc.bigInt(), fc.constant(undefined));
 
@@ -17,7 +17,7 @@ test('a streamed document equals the one written at once, wherever its lazy list
   );
 });
 
-test('no chunk holds more than one item of a long array', () => {
+slowTest('no chunk holds more than one item of a long array', () => {
   const steps = Array.from({ length: 20_000 }, (_, index) => ({ index }));
   const data = { verdict: 'domino', garbage: { steps } };
   const chunks = [...jsonChunks(data)];

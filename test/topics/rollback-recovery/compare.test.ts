@@ -68,7 +68,7 @@ test.each([
   expect(costOf(recover(await runIn(text)), cost.process)).toEqual(cost);
 });
 
-test('only uncoordinated checkpointing has domino effects', () => {
+slowTest('only uncoordinated checkpointing has domino effects', () => {
   const withDominoes = Array.from({ length: 20 }, (_, seed) =>
     runToEnd(compare({ ...OPTIONS, messages: 60, seed })),
   ).flatMap((all) => all.filter((it) => it.outcomes.some(({ domino }) => domino)));

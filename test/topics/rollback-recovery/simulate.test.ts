@@ -104,7 +104,7 @@ test('a message does not overtake a marker that was sent before it at the same t
   expect(overtaken(simulate(load, 'coordinated').run)).toEqual([]);
 });
 
-test.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
+slowTest.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
   '%s leaves no useless checkpoint',
   (name) => {
     let forced = 0;

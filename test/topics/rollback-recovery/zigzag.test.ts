@@ -24,7 +24,7 @@ const zigzagPaths = (
 /** Runs of which all paths can be listed. */
 const aSmallRun = aCase.map(({ run }) => run).filter((run) => received(run).length < 7);
 
-law([aSmallRun], { numRuns: draws(500) })(
+slowLaw([aSmallRun], { numRuns: draws(500) })(
   'the zigzag paths found match the definition, without duplicates and shortest first',
   (run) => {
     for (const from of checkpointsOf(run))

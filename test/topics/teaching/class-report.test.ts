@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { slowTest } from '../../law.js';
 import { graded, SHEET, TWO, WRONG } from './graded.js';
 
 const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
@@ -14,7 +15,7 @@ const COURSE = {
   'r.csv': 'name\nAda\nBob\nCem\n',
 };
 
-test('a regrade lists each changed grade once, with the old and the new one', async () => {
+slowTest('a regrade lists each changed grade once, with the old and the new one', async () => {
   const line = 'grade hw.json in -o g.csv';
   const early = { ...COURSE, 'in/Ada/proof.chain': PROOF, 'in/Bob/proof.chain': '' };
   const first = await graded(early, line);

@@ -10,7 +10,7 @@ import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { giveaways } from '../../../src/topics/teaching/giveaways.js';
 import type { GeneratedTask, TaskList } from '../../../src/topics/teaching/tasks/task-list.js';
 import { exerciseKeys, type Worksheet, worksheet } from '../../../src/topics/teaching/worksheet.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 
 const EXAM = [
   { exercise: 'view' },
@@ -27,7 +27,7 @@ const sheetsOf = (list: TaskList, count: number) =>
 const shownCrashes = (sheet: Worksheet, position: number) =>
   sheet.exercises[position]?.exposure?.().shownExecutions.map(({ crashes }) => crashes);
 
-law([fc.nat()], { numRuns: draws(320) })(
+slowLaw([fc.nat()], { numRuns: draws(320) })(
   'a new exam gives no answer away, has no trivial exercise, and repeats no question',
   (seed) => {
     const list = typedTaskList({ exercises: EXAM, seed, edition: 4 });

@@ -6,7 +6,7 @@ import { DIFFICULTIES, type SheetPicture } from '../../../src/topics/teaching/ex
 import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
 import { cellsIn } from '../../../src/topics/teaching/print/alternative-text.js';
 import { worded } from '../../../src/topics/teaching/prose.js';
-import { draws, law } from '../../law.js';
+import { draws, law, slowTest } from '../../law.js';
 import { typesOf, worksheet } from './one-size.js';
 
 /** Everything in a picture that draws the eye: emphasised items, bands, halos, = and ≠. */
@@ -58,7 +58,7 @@ law(
 
 const SHEET = worksheet(MODELS[1]!, 7, { names: EXERCISE_NAMES });
 
-test('every exercise type highlights the answer in the solution, not in the question', () => {
+slowTest('every exercise type highlights the answer in the solution, not in the question', () => {
   expect(typesOf(SHEET)).toEqual(EXERCISE_NAMES);
   for (const [i, { picture }] of SHEET.exercises.entries()) {
     const name = typesOf(SHEET)[i]!;

@@ -176,7 +176,7 @@ test.each([
   expect(await pointsFor(part, [chain, chain.toReversed()])).toEqual([points, points]);
 });
 
-test('the shortest proof without any one line earns 70%, in either direction', async () => {
+slowTest('the shortest proof without any one line earns 70%, in either direction', async () => {
   const model = SIZES[1]!;
   const proof = [...generate({ ...model, strategy: 'shortest' })].map((it) =>
     formatExecution(it.execution),

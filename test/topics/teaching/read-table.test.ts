@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTable } from '../../../src/topics/teaching/class/read-table.js';
 import { rosterOf } from '../../../src/topics/teaching/class/roster.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 
 async function tableOf(text: string) {
   const table = await readTable(Buffer.from(text));
@@ -22,7 +22,7 @@ const comments = fc
   .array(fc.constantFrom(',', ';', '\t', '|', '"', '\nx', 'name', 'number', 'id', 'sep=;'))
   .map((parts) => `See ${parts.join('')}.`);
 
-law([fc.constantFrom(',', ';', '\t'), fc.array(comments, { minLength: 1 })], {
+slowLaw([fc.constantFrom(',', ';', '\t'), fc.array(comments, { minLength: 1 })], {
   numRuns: draws(1600),
 })('no comment changes how a grade table is split', async (separator, texts) => {
   const rows = [

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
-import { draws, slowLaw } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 import { type FileTree, graded, ONE, SHEET, TWO } from './graded.js';
 
 const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
@@ -146,7 +146,7 @@ test('with a seed, the decisions are next to the table, and follow it to a new o
   expect(moved.text('h-authors.csv')).toBe(first.text('g-authors.csv'));
 });
 
-test("--authors and --why use the assignment's roster, and require some roster", async () => {
+slowTest("--authors and --why use the assignment's roster, and require some roster", async () => {
   const roster = { 'r.csv': CLASS['r.csv'] };
   const { written } = await graded(roster, `worksheet ${SHEET} --roster r.csv -o hw.md`);
   const files = { ...roster, ...written, 'in/owl/all.txt': ONE, a: authors('owl,2') };

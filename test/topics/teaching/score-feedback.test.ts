@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatExecution, textbook } from '../../../src/index.js';
 import { shareOf } from '../../../src/topics/teaching/points.js';
-import { draws, law } from '../../law.js';
+import { draws, slowLaw } from '../../law.js';
 import { graded, SHEET } from './graded.js';
 
 const MODEL = { n: 3, f: 1, rounds: 1 };
@@ -74,7 +74,7 @@ const anyPart = fc.record({
   links: fc.constantFrom(undefined, 20),
 });
 
-law([anySlips, fc.integer({ min: 4, max: 24 }), anyPart, anyLanguage], { numRuns: draws(400) })(
+slowLaw([anySlips, fc.integer({ min: 4, max: 24 }), anyPart, anyLanguage], { numRuns: draws(400) })(
   'the count in the feedback on a proof gives its score',
   async (slips, length, part, language) => {
     const answer = withSlips(LINES.slice(0, length), slips);
@@ -85,7 +85,7 @@ law([anySlips, fc.integer({ min: 4, max: 24 }), anyPart, anyLanguage], { numRuns
 
 const anyExercise = fc.constantFrom('witness', 'missing', 'continue', 'mistake', 'view');
 
-law([anySlips, fc.nat(99), anyExercise, anyLanguage], { numRuns: draws(200) })(
+slowLaw([anySlips, fc.nat(99), anyExercise, anyLanguage], { numRuns: draws(200) })(
   'the count in the feedback on a worksheet gives its score',
   async (slips, seed, exercise, language) => {
     const sheet = `-n 4 -f 1 --exercises ${exercise} --points 100 --partial --language ${language}`;

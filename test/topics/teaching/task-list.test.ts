@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { draws, law, slowTest } from '../../law.js';
+import { draws, slowLaw, slowTest } from '../../law.js';
 import { type FileTree, graded } from './graded.js';
 
 const FILE = 'hw.assignment.json';
@@ -32,7 +32,7 @@ async function totalsOfKey(files: FileTree): Promise<readonly (number | null)[]>
 }
 
 describe('--exercises with sizes', () => {
-  test('gives a class one worksheet with one preamble, whose key earns the total', async () => {
+  slowTest('gives a class one worksheet with one preamble, whose key earns the total', async () => {
     const roster = { 'class.csv': 'name\nAda\nBob\n' };
     const { written } = await graded(roster, `worksheet ${HOMEWORK} --roster class.csv -o hw.md`);
     const [sheet = ''] = (await printed(written)).split(/\n(?=# )/);
@@ -86,7 +86,7 @@ const anyEntry = fc.record({
   points: fc.integer({ min: 1, max: 5 }),
 });
 
-law([fc.array(anyEntry, { minLength: 1, maxLength: 4 }), fc.nat(), fc.nat()], {
+slowLaw([fc.array(anyEntry, { minLength: 1, maxLength: 4 }), fc.nat(), fc.nat()], {
   numRuns: draws(160),
 })(
   'a part in any place changes no exercise, and the key earns every point',

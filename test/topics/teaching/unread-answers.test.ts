@@ -46,7 +46,7 @@ slowLaw([anySpellings, anySpellings, anyPacking], { numRuns: draws(200) })(
   },
 );
 
-test('answers with unreadable lines need review, and are not listed as identical', async () => {
+slowTest('answers with unreadable lines need review, and are not listed as identical', async () => {
   const text = `${TWO}\n${ONE.replaceAll('~', 'then ~')}`;
   const { points, stdout } = await graded({ 'in/ada/all.txt': text, 'in/bob/all.txt': text });
   expect(points).toEqual({ ada: [null, 1], bob: [null, 1] });

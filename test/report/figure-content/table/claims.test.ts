@@ -260,7 +260,7 @@ function changedBetween({ n, rounds }: Model, a: Execution, b: Execution) {
     }));
 }
 
-law([subjects], { numRuns: draws(3000) })(
+slowLaw([subjects], { numRuns: draws(3000) })(
   'a figure draws every message that its words name, and marks those that a link changes',
   ({ chain, arrangement }) => {
     const table = runToEnd(composeExcerpt(chain, arrangement, {}));

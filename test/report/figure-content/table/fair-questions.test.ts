@@ -27,7 +27,7 @@ import { en } from '../../../../src/topics/teaching/texts/en.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { randomWalks, smallVariant } from '../../../arbitraries.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
-import { draws, law, premise, slowLaw } from '../../../law.js';
+import { draws, premise, slowLaw } from '../../../law.js';
 import { everyExecution } from '../../../oracle/enumerate.js';
 
 /* The rules that hold for every figure with blanks. */
@@ -133,7 +133,7 @@ slowLaw([questions], RUNS)('a given frame is the same in a question and its key'
   }
 });
 
-law([strips(ONE_CRASH, TWO_CRASHES), fc.array(fc.nat(5), { maxLength: 2 })], {
+slowLaw([strips(ONE_CRASH, TWO_CRASHES), fc.array(fc.nat(5), { maxLength: 2 })], {
   numRuns: draws(200),
 })('a given frame is the same on a worksheet and in its key', ({ model, steps }, blank) => {
   const chain = steps.slice(0, 6);
@@ -189,7 +189,7 @@ function areSimilar(model: Model, first: Execution, second: Execution): boolean 
 
 const SMALL_EXECUTIONS = everyExecution(ONE_CRASH);
 
-law([fc.nat(), fc.nat(), fc.nat()], { numRuns: draws(400) })(
+slowLaw([fc.nat(), fc.nat(), fc.nat()], { numRuns: draws(400) })(
   'without a task, a blank shows its inputs only if all right answers share them',
   (...picks) => {
     const executions: Execution[] = [];

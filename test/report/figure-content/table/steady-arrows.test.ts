@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import type { ChainTable, TableCell, TableRow } from '../../../../src/draw/table/table.js';
 import { rowsFor } from '../../../../src/draw/table/wrap-rows.js';
 import type { Execution, Model } from '../../../../src/kernel/index.js';
@@ -13,7 +13,7 @@ import { itemAt } from '../../../../src/support/collections/item-at.js';
 import { runToEnd } from '../../../../src/support/work.js';
 import { stepCells } from '../../../../src/topics/teaching/exercises/step-tables.js';
 import { anExecution, randomWalks, smallVariant } from '../../../arbitraries.js';
-import { draws, law, premise, slowLaw } from '../../../law.js';
+import { draws, law, premise, slowLaw, slowTest } from '../../../law.js';
 import { isDelivered, isUp } from '../../../oracle/views.js';
 
 /* Within a row, an arrow appears or disappears only because the execution changes. */
@@ -125,7 +125,7 @@ function expectSteadyArrows(cells: readonly TableCell[], { model, steps }: Excer
   }
 }
 
-law([chains, capacities], { numRuns: draws(1500) })(
+slowLaw([chains, capacities], { numRuns: draws(1500) })(
   'neighbouring cells draw every message that changes, and otherwise the same ones',
   (chain, capacity) => {
     for (const { cells } of rowsFor(tableOf(chain), capacity)) {
@@ -155,7 +155,7 @@ function hasOneSenderPerRound({ cells }: TableRow): boolean {
   return cells.every(({ diagram }) => diagram.hasOneSender);
 }
 
-test.each([
+slowTest.each([
   { n: 5, start: 0 },
   { n: 4, start: 16 },
 ])('a new row starts for the next sender, with n=$n from step $start', ({ n, start }) => {

@@ -13,7 +13,7 @@ import { runToEnd } from '../../../../src/support/work.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { placed } from '../../../draw/placed.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
-import { draws, law } from '../../../law.js';
+import { draws, slowLaw, slowTest } from '../../../law.js';
 
 const MODELS = [3, 4, 5, 6].map((n) => ({ n, f: 1 })).concat({ n: 4, f: 2 }, { n: 5, f: 3 });
 const PIXELS_PER_MM = 96 / 25.4;
@@ -55,7 +55,7 @@ function boxesIn(items: ReturnType<typeof itemsOf>) {
   );
 }
 
-law([strips], { numRuns: draws(200) })(
+slowLaw([strips], { numRuns: draws(200) })(
   'a question for witnesses has the rows and senders of the chain without marks',
   (strip) => {
     const contentOf = (table: ChainTable) =>
@@ -66,7 +66,7 @@ law([strips], { numRuns: draws(200) })(
   },
 );
 
-law([sideBySide], { numRuns: draws(200) })(
+slowLaw([sideBySide], { numRuns: draws(200) })(
   'each link has one box of at least 10 by 7 mm, below its ∼ and between its executions',
   ([strip, width]) => {
     const items = itemsOf(tableOf(strip, { blankWitnesses: true }), width);
@@ -89,7 +89,7 @@ law([sideBySide], { numRuns: draws(200) })(
   },
 );
 
-law([strips, widths], { numRuns: draws(200) })(
+slowLaw([strips, widths], { numRuns: draws(200) })(
   'the key has the layout of its question, and each box names the witnesses of its own link',
   (strip, width) => {
     const { model, steps } = strip;
@@ -119,7 +119,7 @@ law([strips, widths], { numRuns: draws(200) })(
   },
 );
 
-law([sideBySide, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { numRuns: draws(200) })(
+slowLaw([sideBySide, fc.array(fc.nat(), { minLength: 1, maxLength: 12 })], { numRuns: draws(200) })(
   'each box is between two frames, and each blank is drawn once, even if a row must end at one',
   ([strip, width], picks) => {
     const { steps } = strip;
@@ -216,7 +216,7 @@ test('a list of witnesses that does not fit its box is bold and shaded too', () 
   }
 });
 
-test("a page can end between a large key's lists, and TeX can place each part", () => {
+slowTest("a page can end between a large key's lists, and TeX can place each part", () => {
   const articleHeight = 733;
   const maxTexDimension = 16_383;
   const strip = excerpt(textbook({ n: 30, f: 1 }), 0n, 30n);
@@ -255,7 +255,7 @@ test('the question for a wrong chain has the words of that for a right one', asy
   expect(await proseOf('wrong.chain', wrong)).toContain('“none”');
 });
 
-test("a plan's key lists every witness of each link", async () => {
+slowTest("a plan's key lists every witness of each link", async () => {
   const words = await wordsOf('-n 4 -f 2 --blank-witnesses --solution --format svg');
   expect(words).toMatch(/^Solution\..*from left to right: p1 and p2; p1 and p3; p2 and p3\./);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { bytesOf } from '../../../../src/support/input/bytes.js';
 import { formatNamed } from '../../../../src/support/input/format.js';
 import { findDeclaration } from '../../../../src/support/input/recognition/declaration.js';
-import { law } from '../../../law.js';
+import { slowLaw } from '../../../law.js';
 
 function inChunks(text: string, size: number): Uint8Array[] {
   const bytes = bytesOf(text);
@@ -17,7 +17,7 @@ const { object } = fc.letrec((tie) => ({
   object: fc.dictionary(fc.oneof(word, fc.string()), tie('value'), { maxKeys: 5 }),
 }));
 
-law([object, fc.integer({ min: 1, max: 40 }), fc.boolean()], { numRuns: 300 })(
+slowLaw([object, fc.integer({ min: 1, max: 40 }), fc.boolean()], { numRuns: 300 })(
   'the declaration of JSON is the field "format" that a parser finds',
   async (document, size, isEscaped) => {
     const plain = JSON.stringify(document, null, size % 3);

@@ -1,9 +1,9 @@
 import nodeAssert from 'node:assert';
 import { inspect, isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { assertModule } from '../../../../src/topics/algorithms/isolation/load/assert.js';
-import { draws, law, premise } from '../../../law.js';
+import { draws, law, premise, slowTest } from '../../../law.js';
 
 const ASSERTIONS = [
   'equal',
@@ -56,7 +56,7 @@ const examples = (): readonly unknown[] => [
   ...[Uint8Array.of(1), Int8Array.of(1), Uint8Array.of(0).buffer, Uint8Array.of(1).buffer],
 ];
 
-test('a page’s equality assertions agree with Node’s on pairs of values of every kind', () => {
+slowTest('a page’s equality assertions agree with Node’s on pairs of values of every kind', () => {
   for (const a of examples()) for (const b of examples()) expectAgreement(a, b);
 });
 

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/topics/algorithms/testing.js';
 import { slowTest } from '../../../law.js';
 
-test('a correct algorithm passes, whether given as an object or as a file URL', async () => {
+slowTest('a correct algorithm passes, whether given as an object or as a file URL', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
   const url = new URL('../analyses/literature/ring.cjs', import.meta.url);
   await expectCorrect(url, { n: 3, f: 0 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { bundled, refute, replay, valence } from '../../../../src/topics/algorithms/index.js';
 import { expectCorrect } from '../../../../src/topics/algorithms/library/expect-correct.js';
+import { slowTest } from '../../../law.js';
 
 const floodset = bundled.get('floodset')!;
 const SIZE = { n: 3, f: 1 };
@@ -70,7 +71,7 @@ test('only expectCorrect takes checks, so that none is dropped', async () => {
   await expect(CALLS.refute(floodset, { checks: [] })).rejects.toThrow('a field of the algorithm');
 });
 
-test('one object, or a result’s model, can be passed to every function', async () => {
+slowTest('one object, or a result’s model, can be passed to every function', async () => {
   const result = refute(floodset, { ...SIZE, problem: 'uniform-consensus' });
   const shared = { seed: 2, format: 'svg', failure: undefined, signal: null };
   for (const call of Object.values(CALLS))
@@ -80,7 +81,7 @@ test('one object, or a result’s model, can be passed to every function', async
       );
 });
 
-test('a field without an effect is an error in every function', async () => {
+slowTest('a field without an effect is an error in every function', async () => {
   const misspelt = { ...floodset, EARLY: true };
   for (const call of [CALLS.refute, CALLS.replay, CALLS.valence])
     expect(await call(misspelt)).toMatchObject({ fault: { code: 'algorithm.ignored' } });

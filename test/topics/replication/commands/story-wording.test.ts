@@ -9,7 +9,7 @@ import { slotsByEvent } from '../../../../src/topics/replication/report/story-sl
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
 import { sameview } from '../../../app/cli/sameview.js';
 import { ROOT } from '../../../folder.js';
-import { draws, law, slowTest } from '../../../law.js';
+import { draws, law, slowLaw, slowTest } from '../../../law.js';
 import { TAKEOVER } from '../report/stories.js';
 import { CLUSTER } from '../setup.js';
 
@@ -31,7 +31,7 @@ const cluster = fc.integer({ min: 2, max: 6 }).chain((servers) =>
   }),
 );
 
-law([cluster, fc.boolean()], { numRuns: draws(200) })(
+slowLaw([cluster, fc.boolean()], { numRuns: draws(200) })(
   'a server leads exactly if it has received promises from a majority',
   async ({ servers, others }, hasRequest) => {
     const steps = [

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseStory } from '../../../../src/topics/replication/story/parse-story.js';
 import { playStory } from '../../../../src/topics/replication/story/play-story.js';
+import { slowTest } from '../../../law.js';
 
 function storyBytes(steps: readonly object[], fields: object = {}): Buffer {
   const story = { format: 'sameview/replication', version: 1, servers: 3, ...fields, steps };
@@ -19,7 +20,7 @@ function rejection(bytes: Buffer): object | undefined {
   return impossible && result.impossible(impossible);
 }
 
-test.each([10_000, 400_000])('a story with %i steps is rejected at its steps', (length) => {
+slowTest.each([10_000, 400_000])('a story with %i steps is rejected at its steps', (length) => {
   const bytes = storyBytes(Array(length).fill({ request: 'a1 x=1', to: 0 }), { title: '"[{,\\' });
   expect(rejection(bytes)).toMatchObject({
     code: 'format.schema',
@@ -28,7 +29,7 @@ test.each([10_000, 400_000])('a story with %i steps is rejected at its steps', (
   });
 });
 
-test('a story is rejected at the request that would take it over the memory limit', () => {
+slowTest('a story is rejected at the request that would take it over the memory limit', () => {
   expect(rejection(storyBytes(requests(9999)))).toMatchObject({
     code: 'story.too-large',
     at: { pointer: '/steps/8017' },

@@ -24,7 +24,7 @@ function cut(bytes: Buffer, lengths: readonly number[]): readonly Buffer[] {
   });
 }
 
-law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: draws(200) })(
+slowLaw([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: draws(200) })(
   'the verdict does not depend on how the input is split into chunks',
   async (trace, lengths) => {
     const text = formatTrace(trace);

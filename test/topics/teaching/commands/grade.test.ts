@@ -102,7 +102,7 @@ slowTest('one command writes both a valid CSV of grades and a valid JUnit report
   expect(failures).toEqual(Object.entries(WRONG).map(([name, code]) => [testName(name), code]));
 });
 
-test('a zip archive is graded like the folder', async () => {
+slowTest('a zip archive is graded like the folder', async () => {
   const files = readdirSync(join(CLASS, 'handed-in'), { recursive: true, encoding: 'utf8' })
     .filter((it) => it.endsWith('.chain'))
     .map((it) => [it, new Uint8Array(readFileSync(join(CLASS, 'handed-in', it)))] as const);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../../folder.js';
+import { slowTest } from '../../../law.js';
 
 const folder = emptyFolder();
 const write = writerIn(folder);
@@ -44,7 +45,7 @@ test('every worksheet that is made from an assignment comes with its commands', 
 });
 
 describe('--redraw', () => {
-  test('replaces one exercise in every variant, also in those of late students', async () => {
+  slowTest('replaces one exercise in every variant, also in those of late students', async () => {
     write('class.csv', names(2));
     await run('worksheet --exercises witness,missing,next --roster ./class.csv -o ./hw.txt');
     write('class.csv', names(4));
@@ -64,7 +65,7 @@ describe('--redraw', () => {
     expect(read('hw.txt')).toBe((await run('worksheet ./hw.assignment.json --format form')).stdout);
   });
 
-  test('the key of the new exercise is graded as right, also with other points', async () => {
+  slowTest('the key of the new exercise is graded as right, also with other points', async () => {
     saveAssignment();
     await run('worksheet ./hw.assignment.json --redraw 1 -o ./hw.txt');
     write(
@@ -131,20 +132,25 @@ describe('a saved assignment', () => {
     expect(read('hw.assignment.json')).toContain('draws');
   });
 
-  test('is not rewritten for late students, and a note names their flawed variants', async () => {
-    const first = 'worksheet --exercises mistake:f=2,detour --roster ./class.csv -o ./hw.txt';
-    write('class.csv', names(1));
-    await run(first);
-    const saved = read('hw.assignment.json');
+  slowTest(
+    'is not rewritten for late students, and a note names their flawed variants',
+    async () => {
+      const first = 'worksheet --exercises mistake:f=2,detour --roster ./class.csv -o ./hw.txt';
+      write('class.csv', names(1));
+      await run(first);
+      const saved = read('hw.assignment.json');
 
-    // More than a third of these variants resemble their detour.
-    write('class.csv', names(50));
-    const { stderr } = await run(first);
-    expect(read('hw.assignment.json')).toBe(saved);
-    expect(stderr).toMatch(/In variant \d+, exercise 1 shows.* Variants \d+, .* with --redraw 1\./);
-  });
+      // More than a third of these variants resemble their detour.
+      write('class.csv', names(50));
+      const { stderr } = await run(first);
+      expect(read('hw.assignment.json')).toBe(saved);
+      expect(stderr).toMatch(
+        /In variant \d+, exercise 1 shows.* Variants \d+, .* with --redraw 1\./,
+      );
+    },
+  );
 
-  test('gets a note if a draw is the exercise of a later variant', async () => {
+  slowTest('gets a note if a draw is the exercise of a later variant', async () => {
     const printed = async (draw: number) => {
       saveAssignment({ variants: 4 }, [{ exercise: 'detour', draws: { 1: draw } }]);
       const { stderr } = await run('worksheet ./hw.assignment.json --format form');
@@ -161,7 +167,7 @@ describe('a saved assignment', () => {
 describe('the format exam', () => {
   const isExam = (name: string) => read(name).startsWith('% KEEP THIS FILE SECRET');
 
-  test('applies again to the same output, so that --redraw reaches every variant', async () => {
+  slowTest('applies again to the same output, so that --redraw reaches every variant', async () => {
     await run('worksheet --exercises witness --variants 2 --format exam -o ./q.tex');
     const before = read('q-2.tex');
     expect(JSON.parse(read('q.assignment.json')).worksheet.exam).toBe('q.tex');

@@ -6,6 +6,7 @@ import { unsavedTaskList } from '../../../../src/topics/teaching/commands/worksh
 import { resemblesDetour } from '../../../../src/topics/teaching/exercises/detour-resemblance.js';
 import { giveaways } from '../../../../src/topics/teaching/giveaways.js';
 import { type Worksheet, worksheet } from '../../../../src/topics/teaching/worksheet.js';
+import { slowTest } from '../../../law.js';
 
 const MODEL = { n: 4, f: 2, rounds: 2 };
 
@@ -34,11 +35,14 @@ const sheetFor = (options: Parameters<typeof typedTaskList>[0]) =>
   worksheet(typedTaskList(options)) as Worksheet;
 const showsDetour = ({ exercises }: Worksheet) => giveaways(exercises).some((it) => it.isRenamed);
 
-test('a seed that gives the detour away gets a note, and an unsaved worksheet avoids one', () => {
-  const seeded = [1, 2, 3, 4, 5, 6].map((seed) => sheetFor({ ...OPTIONS, seed, edition: 4 }));
-  expect(giveawayNote(seeded.filter(showsDetour))).toContain('Only the processes or the inputs');
+slowTest(
+  'a seed that gives the detour away gets a note, and an unsaved worksheet avoids one',
+  () => {
+    const seeded = [1, 2, 3, 4, 5, 6].map((seed) => sheetFor({ ...OPTIONS, seed, edition: 4 }));
+    expect(giveawayNote(seeded.filter(showsDetour))).toContain('Only the processes or the inputs');
 
-  // More than a third of all seeds are fine, so 50 tries fail less than once in a billion times.
-  const fresh = Array.from({ length: 8 }, () => worksheet(unsavedTaskList(OPTIONS)) as Worksheet);
-  expect(fresh.filter(showsDetour)).toEqual([]);
-});
+    // More than a third of all seeds are fine, so 50 tries fail less than once in a billion times.
+    const fresh = Array.from({ length: 8 }, () => worksheet(unsavedTaskList(OPTIONS)) as Worksheet);
+    expect(fresh.filter(showsDetour)).toEqual([]);
+  },
+);

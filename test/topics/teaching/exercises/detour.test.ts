@@ -9,7 +9,7 @@ import {
 } from '../../../../src/topics/teaching/exercise-types.js';
 import { executionsBetween } from '../../../../src/topics/teaching/exercises/executions-between.js';
 import { worded } from '../../../../src/topics/teaching/prose.js';
-import { draws, law, slowTest } from '../../../law.js';
+import { draws, law, slowLaw, slowTest } from '../../../law.js';
 import { isCorrect, isDelivered, Names, viewsOf } from '../../../oracle/views.js';
 import { graded } from '../graded.js';
 import { worksheet } from '../one-size.js';
@@ -51,7 +51,7 @@ function countChanges({ n, rounds }: Model, a: Execution, b: Execution) {
   ).length;
 }
 
-law([models, fc.nat(), fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(300) })(
+slowLaw([models, fc.nat(), fc.constantFrom(...DIFFICULTIES)], { numRuns: draws(300) })(
   'the ends differ in one message and have no witness, and each link of the key has one',
   (model, seed, difficulty) => {
     const [a, b, c, d] = solutionFor(model, seed, { difficulty });

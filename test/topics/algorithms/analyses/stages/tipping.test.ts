@@ -14,7 +14,7 @@ import type {
   Refuted,
 } from '../../../../../src/topics/algorithms/analyses/plan/refutation.js';
 import { refute } from '../../../../../src/topics/algorithms/analyses/refute.js';
-import { draws, law, premise, slowLaw, slowTest } from '../../../../law.js';
+import { draws, premise, slowLaw, slowTest } from '../../../../law.js';
 import { simulate } from '../../../../oracle/simulator.js';
 import { aDraw, aProvableModel, asModule, type Drawn, drawn } from '../drawn.js';
 import { byProof } from '../request.js';
@@ -46,7 +46,7 @@ function naively(
   }
 }
 
-law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(300) })(
+slowLaw([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: draws(300) })(
   'every deterministic algorithm that takes at most min(f, n−2) rounds is refuted, and ' +
     'an independent simulator confirms the counterexample',
   ({ draw, model }) => {

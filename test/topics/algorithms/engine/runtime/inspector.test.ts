@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { threadInspector } from '../../../../../src/topics/algorithms/engine/runtime/inspector.js';
+import { slowTest } from '../../../../law.js';
 
 const require = createRequire(import.meta.url);
 const inspector = threadInspector()!;
@@ -16,7 +17,7 @@ function compiled(filename: string) {
   return scriptOf(alive.at(-1)!);
 }
 
-test('a new script is known not to be Node’s without listing all scripts again', () => {
+slowTest('a new script is known not to be Node’s without listing all scripts again', () => {
   const post = vi.spyOn(inspector.session, 'post');
   onTestFinished(() => post.mockRestore());
   // The first listing may itself make Node load a module.

@@ -5,7 +5,7 @@ import { readRun } from '../../../../../src/topics/rollback-recovery/format/read
 import { formatRun } from '../../../../../src/topics/rollback-recovery/format/write.js';
 import { withCrashes } from '../../../../../src/topics/rollback-recovery/index.js';
 import { recover } from '../../../../../src/topics/rollback-recovery/recovery.js';
-import { draws, law } from '../../../../law.js';
+import { draws, slowLaw } from '../../../../law.js';
 import { aCase } from '../../runs.js';
 
 interface Span {
@@ -91,7 +91,7 @@ const withRecords = aCase.chain((drawn) => {
     .map((records) => ({ ...drawn, records }));
 });
 
-law([withRecords], { numRuns: draws(1500) })(
+slowLaw([withRecords], { numRuns: draws(1500) })(
   'spans in any order, with any repeats, have the recovery line of their run',
   async ({ run, crashed, records }) => {
     const { run: readBack, names } = await read(otlp(records));
@@ -175,7 +175,7 @@ describe('in Zipkin', () => {
     record('1', 'shop', { kind: 'SERVER', timestamp: 10, duration: 1 }),
   ];
 
-  law([fc.shuffledSubarray(parts, { minLength: parts.length }), fc.boolean()])(
+  slowLaw([fc.shuffledSubarray(parts, { minLength: parts.length }), fc.boolean()])(
     'the parts of a span add up in any order, including a late error',
     async (records, hasFailed) => {
       const late = hasFailed ? [{ traceId: '1', id: '1', tags: { error: 'timeout' } }] : [];

@@ -13,6 +13,7 @@ import { basename, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { sameview } from '../../../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../../../folder.js';
+import { slowTest } from '../../../../law.js';
 
 const PROOF = (await sameview('generate -n 3 -f 1')).stdout;
 const PARTS = [{ name: 'proof', points: 4, model: { n: 3, f: 1, rounds: 1 } }];
@@ -78,7 +79,7 @@ test.each([
   expect(readdirSync('out/all')).toEqual(['Ada.md']);
 });
 
-test('the hidden folder is neither a submission nor a change for git', async () => {
+slowTest('the hidden folder is neither a submission nor a change for git', async () => {
   const options = '-o in/g.csv --overrides in/g.csv --feedback in/out';
   await gradeTwice(options);
   expect((await grade(options)).stdout).toContain('1 submission from 1 student');
