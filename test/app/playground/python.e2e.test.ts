@@ -64,6 +64,7 @@ async function openShared(session: Session): Promise<Visit> {
     shared = chromium.visits.pop()!;
     return shared;
   }
+  shared.complaints.length = 0;
   await shared.page.evaluate(async (hash) => {
     location.hash = hash;
     await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
@@ -132,7 +133,7 @@ describe('Python on the site', () => {
   });
 
   test('a student’s code is never lost during a full homework session', async () => {
-    const visit = await open({
+    const visit = await openShared({
       line: 'refute mine.py -n 3 -f 1 --timeout 600',
       files: { 'mine.py': '' },
     });
