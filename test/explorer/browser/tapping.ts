@@ -1,5 +1,6 @@
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
+import { WAIT } from '../../wait.js';
 import type { Visit } from './chromium.js';
 
 export const PHONE = { viewport: { width: 390, height: 740 }, hasTouch: true };
@@ -12,7 +13,11 @@ export const hasStatus = ({ page }: Visit, words: string) =>
 
 /** Touches the screen without scrolling, so the element must be in view. */
 async function touch({ page }: Visit, selector: string): Promise<void> {
-  const { x, y, width, height } = (await page.locator(selector).boundingBox())!;
+  // An element has no box if a redraw replaces it just after it was found.
+  const { x, y, width, height } = await vi.waitUntil(
+    () => page.locator(selector).boundingBox(),
+    WAIT,
+  );
   await page.touchscreen.tap(x + width / 2, y + height / 2);
 }
 
