@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sharedChromium } from '../../explorer/browser/chromium.js';
 import { sameview } from '../cli/sameview.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 describe('the page of a run', () => {
   test('shows a domino effect one rollback at a time', async () => {

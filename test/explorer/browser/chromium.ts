@@ -1,20 +1,39 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import axe from 'axe-core';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type axe from 'axe-core';
+import type {
+  Browser,
+  BrowserContextOptions,
+  ConsoleMessage,
+  Page,
+  Request,
+} from 'playwright-core';
 import { afterAll, afterEach, beforeEach, expect, type TestContext } from 'vitest';
 import { sameview } from '../../app/cli/sameview.js';
 import { launchBrowser } from '../../browser.js';
 import type { World } from '../../io.js';
 import { WAIT } from '../../wait.js';
+import { Tabs } from './tabs.js';
+
+const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+const DESKTOP = { width: 1280, height: 800 };
+
+interface Sharing {
+  /**
+   * Whether a test gets the tabs of the previous test, which is faster. Tests must then leave no
+   * routes or listeners on a page, and must not keep a page or its address for a later test.
+   */
+  readonly reusesTabs?: boolean;
+}
 
 /** Chromium for the tests of a file. Each test fails if one of its pages was not quiet. */
-export function sharedChromium(): Chromium {
-  const chromium = new Chromium();
+export function sharedChromium(sharing: Sharing = {}): Chromium {
+  const chromium = new Chromium(sharing);
   beforeEach((context) => chromium.start(context));
-  afterEach(() => Promise.all(chromium.visits.splice(0).map((it) => it.expectQuiet())));
+  afterEach((context) => chromium.endVisits(context));
   afterAll(() => chromium.close());
   return chromium;
 }
@@ -22,9 +41,14 @@ export function sharedChromium(): Chromium {
 /** Chromium, and pages that were written by `sameview explore`, opened as files. */
 export class Chromium {
   readonly #folder = mkdtempSync(join(tmpdir(), 'sameview-explore-'));
+  readonly #tabs: Tabs | undefined;
   #browser: Browser | undefined;
   #files = 0;
   readonly visits: Visit[] = [];
+
+  constructor({ reusesTabs = false }: Sharing = {}) {
+    this.#tabs = reusesTabs ? new Tabs(this.#folder) : undefined;
+  }
 
   /** The address of the page that a command line writes. */
   async write(line: string | readonly string[], world: World = {}): Promise<string> {
@@ -61,15 +85,27 @@ export class Chromium {
   }
 
   async visit(address: string, options: BrowserContextOptions = {}): Promise<Visit> {
-    const page = await this.#browser!.newPage({
-      viewport: { width: 1280, height: 800 },
-      ...options,
-    });
+    const all = { ...options, viewport: options.viewport ?? DESKTOP };
+    const page = await (this.#tabs?.take(this.#browser!, all) ?? this.#browser!.newPage(all));
     const visit = new Visit(page);
     this.visits.push(visit);
     page.context().setDefaultTimeout(WAIT.timeout);
     await page.goto(address);
     return visit;
+  }
+
+  /** Ends a test's visits, which must have been quiet. A failed test's tabs are not reused. */
+  async endVisits({ task }: TestContext): Promise<void> {
+    const visits = this.visits.splice(0);
+    const tabs = this.#tabs;
+    if (tabs === undefined || task.result?.state === 'fail') {
+      await Promise.all(visits.map((it) => it.expectQuiet()));
+      return;
+    }
+
+    // Chromium keeps a compiled script only for the same URL, so the file names are reused too.
+    this.#files = 0;
+    await Promise.all(visits.map((it) => it.expectQuietIn(tabs)));
   }
 
   async close(): Promise<void> {
@@ -83,10 +119,14 @@ export class Visit {
   readonly complaints: string[] = [];
   readonly requests: string[] = [];
 
+  readonly #onConsole = (it: ConsoleMessage) => this.complaints.push(`${it.type()}: ${it.text()}`);
+  readonly #onError = (error: Error) => this.complaints.push(String(error));
+  readonly #onRequest = (request: Request) => this.requests.push(request.url());
+
   constructor(readonly page: Page) {
-    page.on('console', (message) => this.complaints.push(`${message.type()}: ${message.text()}`));
-    page.on('pageerror', (error) => this.complaints.push(String(error)));
-    page.on('request', (request) => this.requests.push(request.url()));
+    page.on('console', this.#onConsole);
+    page.on('pageerror', this.#onError);
+    page.on('request', this.#onRequest);
   }
 
   async press(...keys: readonly string[]): Promise<void> {
@@ -145,7 +185,7 @@ export class Visit {
   /** The rules of axe-core that the page breaks, with the elements that break them. */
   async violations(): Promise<string[]> {
     if (!(await this.page.evaluate(() => 'axe' in globalThis)))
-      await this.page.evaluate(axe.source);
+      await this.page.evaluate(readFileSync(AXE, 'utf8'));
     return this.page.evaluate(async () => {
       const { axe: injected } = globalThis as unknown as { axe: typeof axe };
       const { violations } = await injected.run({ resultTypes: ['violations'] });
@@ -163,6 +203,20 @@ export class Visit {
   /** Closes the page. It must have logged nothing, and asked only for itself and its workers. */
   async expectQuiet(): Promise<void> {
     await this.page.close();
+    this.#expectNoNoise();
+  }
+
+  /** Like `expectQuiet`, but puts the tab back instead of closing it. */
+  async expectQuietIn(tabs: Tabs): Promise<void> {
+    await tabs.putBack(this.page, () => {
+      this.page.off('console', this.#onConsole);
+      this.page.off('pageerror', this.#onError);
+      this.page.off('request', this.#onRequest);
+    });
+    this.#expectNoNoise();
+  }
+
+  #expectNoNoise(): void {
     expect(this.complaints).toEqual([]);
     expect(this.requests.filter((url) => !/^(blob|data):/.test(url))).toHaveLength(1);
   }

@@ -5,7 +5,7 @@ import { sharedChromium, type Visit } from './chromium.js';
 
 searchInTestProcess();
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const HEADER = 'sameview/chain 1\nn=3 f=1 rounds=1';
 const BYZANTINE = '-n 3 -f 1 --failures byzantine';

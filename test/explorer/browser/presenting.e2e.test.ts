@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { largest } from '../../law.js';
 import { sharedChromium, type Visit } from './chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true };
 

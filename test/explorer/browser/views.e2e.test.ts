@@ -3,7 +3,7 @@ import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
 import { sharedChromium } from './chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 describe('the detail tabs of a link', () => {
   test('show who notices the change, and the views as trees', async () => {

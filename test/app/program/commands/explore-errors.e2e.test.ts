@@ -3,7 +3,7 @@ import { sharedChromium } from '../../../explorer/browser/chromium.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
 import { sameview } from '../../cli/sameview.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 const write = writerIn(sharedFolder());
 
 const CHAIN = 'sameview/chain 1\nn=3 f=1 rounds=1\n';

@@ -17,7 +17,7 @@ import {
 } from '../tapping.js';
 
 const folder = sharedFolder();
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 /** Opens the editor of a page, with the address that leads to it. */
 async function edit(address: string, options: BrowserContextOptions = {}): Promise<Visit> {

@@ -3,7 +3,7 @@ import { packText } from '../../../../src/explorer/editor/packed-text.js';
 import { sharedChromium, type Visit } from '../chromium.js';
 import { hasStatus, tapLink } from '../tapping.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const SMALL_PHONE = { viewport: { width: 375, height: 667 }, hasTouch: true };
 const HEADER = 'sameview/chain 1\nn=4 f=2\n';

@@ -9,7 +9,7 @@ import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { rotated } from '../../../law.js';
 import { sharedChromium } from '../chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const CHAIN = textbook({ n: 4, f: 2, rounds: 2 });
 const nth = (index: bigint) => formatExecution(at(CHAIN, index).execution);

@@ -4,7 +4,7 @@ import { sameview } from '../../../app/cli/sameview.js';
 import { FILE, PAGES, sectionsOf } from '../../../docs/explanations.js';
 import { sharedChromium, type Visit } from '../chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const PHONE = { viewport: { width: 375, height: 667 } };
 const HEADER = 'sameview/chain 1\nn=3 f=1 rounds=1\n\n';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sharedChromium, type Visit } from '../chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const PHONE = { viewport: { width: 375, height: 667 } };
 const PROJECTOR = { viewport: { width: 1024, height: 600 } };

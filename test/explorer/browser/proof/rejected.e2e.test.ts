@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { sameview } from '../../../app/cli/sameview.js';
 import { sharedChromium } from '../chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 const PHONE = { width: 375, height: 667 };
 

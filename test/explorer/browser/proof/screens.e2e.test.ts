@@ -4,7 +4,7 @@ import { textbook } from '../../../../src/similarity/generate/textbook.js';
 import { generated, stopsOf } from '../../tour/subjects.js';
 import { sharedChromium } from '../chromium.js';
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 
 /** On the site, its own header takes this much of a phone's screen. */
 const SITE_HEADER = 38;

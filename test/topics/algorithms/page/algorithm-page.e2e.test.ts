@@ -6,7 +6,7 @@ import { searchInTestProcess } from '../isolation/in-test-process.js';
 
 searchInTestProcess();
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 const folder = sharedFolder();
 
 test('a reader edits an execution of a custom algorithm and shares the violation', async () => {

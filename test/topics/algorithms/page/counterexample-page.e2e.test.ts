@@ -8,7 +8,7 @@ import { searchInTestProcess } from '../isolation/in-test-process.js';
 
 searchInTestProcess();
 
-const chromium = sharedChromium();
+const chromium = sharedChromium({ reusesTabs: true });
 const folder = sharedFolder();
 
 const PHONE = { viewport: { width: 390, height: 760 } };
