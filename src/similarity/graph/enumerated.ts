@@ -2,9 +2,8 @@ import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../../model/failures/failure-kinds.js';
 import { LimitReached, type Work } from '../../support/work.js';
 import type { Step } from '../chain/chain.js';
-import { NONE, statesInTree } from './execution-tree.js';
+import { historyOf, NONE, statesInTree } from './execution-tree.js';
 import { knownValues, ONLY_ONE, ONLY_ZERO } from './known-values.js';
-import { executionWith } from './outline.js';
 import type { PseudosphereSurvey } from './pseudospheres/survey.js';
 import {
   componentsOf,
@@ -80,11 +79,12 @@ export function* shortestEnumerated(
   model: Model,
   limit: number,
 ): Work<readonly Step[] | undefined> {
-  const graph = yield* similarityGraph(model, failuresOf(model), limit);
+  const failures = failuresOf(model);
+  const graph = yield* similarityGraph(model, failures, limit);
   const distances = distancesFrom(graph, graph.zero);
   if (distances[graph.one]! * model.rounds * ROUND_WEIGHT > limit) throw new LimitReached();
   return shortestPath(graph, distances, graph.one)?.map(({ facet, witness }) => ({
-    execution: executionWith(graph, facet),
+    execution: failures.execution(historyOf(graph.tree, facet)),
     witness,
   }));
 }
