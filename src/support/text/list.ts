@@ -1,4 +1,3 @@
-import { consecutiveRuns } from '../collections/numbers.js';
 import { type Names, processName } from './names.js';
 
 /** Joins names: `p1`, `p1 and p2`, `p1, p2 and p3`. The conjunction can be changed. */
@@ -16,6 +15,17 @@ export function processNames(processes: readonly number[], names: Names): string
 export function processRanges(processes: readonly number[], names: Names): readonly string[] {
   const sorted = processes.toSorted((a, b) => a - b);
   return consecutiveRuns(sorted).flatMap((range) => rangeNames(range, names));
+}
+
+/** Splits a list wherever a number is not the successor of the one before it. */
+export function consecutiveRuns(numbers: readonly number[]): readonly (readonly number[])[] {
+  const runs: number[][] = [];
+  for (const number of numbers) {
+    const run = runs.at(-1);
+    if (run?.at(-1) === number - 1) run.push(number);
+    else runs.push([number]);
+  }
+  return runs;
 }
 
 function rangeNames(range: readonly number[], names: Names): readonly string[] {

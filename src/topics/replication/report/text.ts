@@ -1,6 +1,5 @@
-import { consecutiveRuns } from '../../../support/collections/numbers.js';
 import { count, plural } from '../../../support/text/count.js';
-import { list } from '../../../support/text/list.js';
+import { consecutiveRuns, list } from '../../../support/text/list.js';
 import { type Names, processName } from '../../../support/text/names.js';
 import type { Cluster } from '../protocol/cluster.js';
 import { formatValue, shortValue } from '../protocol/command.js';
