@@ -447,6 +447,20 @@ test('on a phone, the verdict is in view below a long text', async () => {
   expect(box?.y).toBeLessThan(740);
 });
 
+test('on a phone, the toolbar has one row, and Open folder only for an assignment', async () => {
+  const phone = { width: 390, height: 760 };
+  const { page } = await follow(mine(MINE), phone);
+  const openFolder = page.getByRole('button', { name: 'Open folder' });
+  const topOf = async (name: string) =>
+    (await page.getByRole('button', { name, exact: true }).boundingBox())?.y;
+  expect(await topOf('Delete')).toBe(await topOf('Open'));
+  expect(await openFolder.isVisible()).toBe(false);
+
+  const files = { 'hw.json': readFileSync('examples/starters/homework.json', 'utf8') };
+  await follow({ line: 'view 01', files }, phone);
+  expect(await openFolder.isVisible()).toBe(true);
+});
+
 test('on a small phone, a rejected text keeps five lines above the verdict', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=4 f=2\n0000\n~p1 1000 p0@2\n' };
   const viewport = { width: 375, height: 667 };

@@ -8,6 +8,7 @@ import type { DocumentHistory } from '../../../explorer/editor/store/document-hi
 import type { Documents } from '../../../explorer/editor/store/documents.js';
 import type { ProgramOutput } from '../program.js';
 import {
+  assignmentsIn,
   type Example,
   isInLine,
   mainFile,
@@ -65,6 +66,7 @@ export class SourcePanel {
     onchange: () => this.select(this.#files.value),
   });
   readonly #picker = h('input', { type: 'file', multiple: true, hidden: true });
+  readonly #openFolder = this.#openButton('Open folder', 'a folder');
   readonly #remove = textButton('Remove file', () => this.#removeFile(), {
     title: 'Remove this file from the document',
   });
@@ -96,7 +98,7 @@ export class SourcePanel {
       this.#name,
       this.#remove,
       this.#openButton('Open', 'files'),
-      this.#openButton('Open folder', 'a folder'),
+      this.#openFolder,
       this.editing.buttons,
       this.#discard,
     ];
@@ -142,6 +144,7 @@ export class SourcePanel {
     set(this.#files, 'hidden', names.length < 2);
     // A tab with examples needs a file. Its last one goes with the document.
     set(this.#remove, 'hidden', names.length < (tab.questions ? 1 : 2));
+    this.#openFolder.classList.toggle('wide-only', assignmentsIn(session).length === 0);
     set(this.#toolbar, 'hidden', names.length === 0 && !history.isEdited);
     for (const it of [this.#name, download, editor.element]) set(it, 'hidden', names.length === 0);
     set(this.#questions, 'hidden', names.length > 0);
