@@ -1,5 +1,5 @@
 /*
- * A setup file. esbuild keeps the working directory in which it is first loaded, and finds no file
- * once that is deleted. So a worker loads it before any test changes to a temporary folder.
+ * A setup file for the tests and tools that call esbuild themselves. By default, it works in the
+ * folder in which it was first loaded, so a worker loads it before any test changes its folder.
  */
 import 'esbuild';

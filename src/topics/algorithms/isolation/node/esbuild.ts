@@ -9,13 +9,18 @@ export function esbuild(): typeof import('esbuild') {
   return createRequire(import.meta.url)('esbuild');
 }
 
-export const OPTIONS = {
-  platform: 'node',
-  target: `node${process.versions.node}`,
-  charset: 'utf8',
-  logLevel: 'silent',
-  write: false,
-} satisfies BuildOptions;
+/** Returns the options of every build. */
+export function commonOptions() {
+  return {
+    platform: 'node',
+    target: `node${process.versions.node}`,
+    charset: 'utf8',
+    logLevel: 'silent',
+    write: false,
+    // The default is the folder in which esbuild was first loaded, which may be gone by now.
+    absWorkingDir: process.cwd(),
+  } satisfies BuildOptions;
+}
 
 export type Config = Pick<BuildOptions, 'tsconfig' | 'tsconfigRaw'>;
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { BuildContext, PluginBuild } from 'esbuild';
-import { type Config, described, esbuild, OPTIONS, using } from './esbuild.js';
+import { type Config, commonOptions, described, esbuild, using } from './esbuild.js';
 import { isTypeScript, settingsOf } from './file-settings.js';
 
 /** The extensions that tsc and Node never add to an import. */
@@ -103,7 +103,7 @@ export class ModuleResolver {
 
     const setup = (build: PluginBuild): void => void this.#resolvers.set(key, build);
     const context = await esbuild().context({
-      ...OPTIONS,
+      ...commonOptions(),
       ...config,
       bundle: true,
       resolveExtensions: EXTENSIONS,
