@@ -15,6 +15,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Draw an execution of the one-round proof', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
   ['Draw a family of executions', 'draw "alpha_j^1" -n 4'],
   ['Make slides of the proof for any n', 'draw -n any --format beamer -o proof.tex'],
+  ['Make slides of the induction for any f', 'draw -f any --format beamer -o induction.tex'],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Draw the proof for two crashes on one page', 'draw -n 4 -f 2 -o argument.svg'],

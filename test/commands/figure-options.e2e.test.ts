@@ -14,6 +14,7 @@ const COMMANDS: Record<KindName, string> = {
   outline: 'draw -n 4 -f 2 --outline',
   argument: 'draw -n 4 -f 2',
   general: 'draw -n any',
+  induction: 'draw -f any',
   ring: 'draw -n 3 -f 1 --failures byzantine',
   tree: 'valence floodset -n 3 -f 1',
   graph: 'graph -n 3 -f 1',
@@ -22,7 +23,14 @@ const COMMANDS: Record<KindName, string> = {
   levels: 'draw -n 3 -f 1 --levels',
 };
 const PAIR = 'draw -n 4 -f 2 --strip 0..1';
-const TABLES = [PAIR, COMMANDS.detour, COMMANDS['chain-table'], COMMANDS.argument, COMMANDS.levels];
+const TABLES = [
+  PAIR,
+  COMMANDS.detour,
+  COMMANDS['chain-table'],
+  COMMANDS.argument,
+  COMMANDS.levels,
+  COMMANDS.induction,
+];
 const ARGUMENTS: Record<string, string> = {
   '--title': 'Mine',
   '--caption': 'Mine',

@@ -22,6 +22,7 @@ test('the gallery has the figures of the lecture', () => {
 
 test.each([
   ...GALLERY,
+  ['induction.svg', 'draw -f any --format svg'],
   ['chain.svg', 'draw -n 3 -f 1 --format svg'],
   ['graph.svg', 'graph -n 3 -f 1 --format svg'],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],

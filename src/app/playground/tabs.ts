@@ -129,6 +129,7 @@ export const TABS: readonly Tab[] = [
       { title: 'The chain for any n and f', line: 'generate -n 4 -f 2' },
       { title: 'The proof for 100 processes', line: 'generate -n 100 -f 98 --format proof' },
       { title: 'The proof for any n, as a figure', line: 'draw -n any' },
+      { title: 'The induction for any f, as a figure', line: 'draw -f any' },
       { title: 'A diagram of one link', line: 'draw -n 4 -f 2 --link 20' },
       { title: 'Are two executions similar?', line: "similar 0000 '0000 p0@1-p3' -f 1" },
       { title: 'What does each process see?', line: "view '0100 p0@1-p3 p1@2' -f 2" },

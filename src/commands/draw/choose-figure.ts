@@ -5,6 +5,8 @@ import type { DrawRequest } from './request.js';
 import type { ChosenFigure } from './stages.js';
 import { type DrawSubject, type ExcerptSubject, linksIn } from './subjects/subject.js';
 
+const GENERAL_FIGURES = { anyN: 'general', anyF: 'induction' } as const;
+
 /**
  * Chooses the figure for a subject: the one that the user asked for, or else a table, unless a
  * whole proof is too long for one. This function has no side effects. It is asynchronous only
@@ -15,6 +17,9 @@ export async function* chooseFigure(
   request: DrawRequest,
 ): AsyncWork<ChosenFigure> {
   const { figure, selection } = request;
+  if (subject.kind === 'general') {
+    return { kind: GENERAL_FIGURES[subject.size], subject };
+  }
   if (subject.kind === 'faulty') {
     return { kind: 'false-step', subject };
   }

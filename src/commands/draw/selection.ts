@@ -1,6 +1,7 @@
 import type { ChainPlace } from '../../proof/check/places.js';
 import { quote } from '../../support/text/json.js';
 import { usageError } from '../framework/command-error.js';
+import { itemsOf } from '../options/list.js';
 
 /* Parses the options that point into a chain. `places.ts` finds the places once it is known. */
 
@@ -73,6 +74,27 @@ export function parseBlanks(list: string): readonly PlaceRange[] {
       );
     }
     return { from, to };
+  });
+}
+
+/** The frames `from` to `to` of a deck, inclusive and counted from 1. */
+export interface FrameRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Parses the list of `--frames`. @throws CommandError if an item is invalid */
+export function parseFrames(list: string): readonly FrameRange[] {
+  return itemsOf(list).map((item) => {
+    const [, first = '0', last = first] = /^(\d{1,9})(?:\.\.(\d{1,9}))?$/.exec(item) ?? [];
+    const range = { from: Number(first), to: Number(last) };
+    if (range.from < 1 || range.to < range.from) {
+      throw usageError(
+        `--frames: ${quote(item)} is not a frame or a range of frames`,
+        'write a list such as 1..4,7; frames count from 1',
+      );
+    }
+    return range;
   });
 }
 

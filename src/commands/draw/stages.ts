@@ -12,6 +12,7 @@ import type {
   ExcerptSubject,
   FaultySubject,
   FileSubject,
+  GeneralSubject,
   ListSubject,
 } from './subjects/subject.js';
 
@@ -23,6 +24,7 @@ export type ChosenFigure = (
   | { readonly kind: 'ends' | 'animation'; readonly subject: ExcerptSubject }
   | { readonly kind: 'levels'; readonly subject: ComputedSubject }
   | { readonly kind: 'detour'; readonly subject: ListSubject }
+  | { readonly kind: 'general' | 'induction'; readonly subject: GeneralSubject }
   | { readonly kind: 'false-step'; readonly subject: FaultySubject }
 ) & {
   /** Explains a choice that the user did not ask for, and says how to see more. */

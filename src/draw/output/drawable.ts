@@ -106,6 +106,14 @@ const PROOF_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
   slides: (it, room, { legend }) => tableSlides(it, room, legend),
 };
 
+/** Its lines stand for ranges or groups, so no option can name a single process. */
+const GENERAL_TABLE: Omit<FigureKind<ProofTable>, 'noun'> = {
+  ...PROOF_TABLE,
+  options: PROOF_TABLE.options.filter((it) => it !== '--highlight' && it !== '--process-names'),
+  shorter: 'use a larger --width',
+  slides: (it, room, { legend }) => stepSlides(it, room, legend),
+};
+
 export const FIGURE_KINDS: FigureKinds<CoreFigure> = {
   diagrams: {
     noun: 'a space-time diagram',
@@ -182,12 +190,8 @@ export const FIGURE_KINDS: FigureKinds<CoreFigure> = {
   },
   levels: { ...PROOF_TABLE, noun: 'the levels of a proof' },
   argument: { ...PROOF_TABLE, noun: 'the argument of a proof' },
-  general: {
-    ...PROOF_TABLE,
-    noun: 'a figure for any n',
-    shorter: 'use a larger --width',
-    slides: (it, room, { legend }) => stepSlides(it, room, legend),
-  },
+  general: { ...GENERAL_TABLE, noun: 'a figure for any n' },
+  induction: { ...GENERAL_TABLE, noun: 'the figure for any f' },
 };
 
 export function kindOf(drawn: Drawable): FigureKind {

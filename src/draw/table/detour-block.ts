@@ -3,13 +3,12 @@ import { space, stack } from '../layout/arrange.js';
 import type { ItemCache } from '../layout/diagram/layers/lay-out-panel.js';
 import type { Block, Item, Point } from '../layout/figure.js';
 import { group, text } from '../layout/items.js';
-import { ROUND_SYMBOL, roundLabel } from '../model/round-label.js';
+import { ROUND_SYMBOL, roundLabel, roundName } from '../model/round-label.js';
 import { withoutChanges } from '../model/without-changes.js';
 import { frameRole } from './answer-fields.js';
-import type { DetourCaptions } from './detour.js';
 import { directionBlock, sidewaysLink, turnBlock } from './detour-links.js';
 import { proseWidth } from './prose-width.js';
-import type { TableCell } from './table.js';
+import type { DetourCaptions, TableCell } from './table.js';
 import { gapCentre, leftOf, NAME_GAP, type TableGrid } from './table-grid.js';
 import { framedDiagram, geometryOf, processNames } from './table-line.js';
 import { paragraph } from './table-prose.js';
@@ -110,7 +109,7 @@ function lettersBlock(positions: readonly number[], view: DetourView, grid: Tabl
   const letters = positions.flatMap((position, column) => {
     const at = { x: leftOf(grid, column) + grid.zoom, y };
     const { name = '' } = itemAt(view.cells, position);
-    return isCellShown(position, view) ? text(at, 'start', name, font, 'bold') : [];
+    return name && isCellShown(position, view) ? text(at, 'start', name, font, 'bold') : [];
   });
   return { width: 0, height, items: [...letters, ...roundLabels(view, { x: grid.left, y }, grid)] };
 }
@@ -124,17 +123,21 @@ function roundLabels({ cells }: DetourView, start: Point, grid: TableGrid): read
 
   const geometry = geometryOf(diagram, grid);
   const font = grid.metrics.labelFont;
-  const labelsOf = (round: number): readonly string[] => [
-    roundLabel(round, diagram.roundWord),
-    roundLabel(round, ROUND_SYMBOL),
-    `${round}`,
+  // A figure for any f has longer names for its frames and its rounds, so its labels are shorter.
+  const words = diagram.hasRanges ? [] : [diagram.roundWord, ROUND_SYMBOL];
+  const labelsOf = (round: string): readonly string[] => [
+    ...words.map((word) => roundLabel(round, word)),
+    round,
   ];
 
-  return diagram.columns.map((column, i) => {
+  return diagram.columns.flatMap((column, i) => {
+    if (diagram.hasRanges && i === 0) {
+      return [];
+    }
     const left = itemAt(geometry.edges, i);
     const right = itemAt(geometry.edges, i + 1);
     const at = { x: start.x + grid.start - geometry.start + (left + right) / 2, y: start.y };
-    const labels = column.kind === 'round' ? labelsOf(column.round) : ['⋯'];
+    const labels = column.kind === 'round' ? labelsOf(roundName(column)) : ['⋯'];
     const fitting = labels.find((label) => proseWidth(label, font) + font / 3 <= right - left);
     return text(at, 'middle', fitting ?? itemAt(labels, -1), font, 'round');
   });

@@ -99,7 +99,8 @@ export function detourSlides(detour: Detour, slide: Room, legend: boolean): read
  * others adds a link. A question is shown whole, because its blanks have no order.
  */
 function detourOverlays(detour: Detour, room: Room, legend: boolean): readonly Block[] {
-  const view = viewOf(detour);
+  const { captions } = detour;
+  const view = { ...viewOf(detour), captions: { ...captions, ...captions.onSlides } };
   const overlay = ({ size, footer }: SlideChoice, shownLinks: number): Block => {
     const grid = detourGrid(detour, room.width, size);
     const body = centred(detourBlock({ ...view, shownLinks }, grid), room.width);
@@ -158,7 +159,7 @@ function footerBlocks(
 }
 
 /** A band could not follow the link between the rows, so a detour only names its witnesses. */
-function withoutBands(row: TableRow): TableRow {
+export function withoutBands(row: TableRow): TableRow {
   const cells = row.cells.map((cell) => ({ ...cell, band: undefined, same: [], differ: [] }));
   return { ...row, cells };
 }

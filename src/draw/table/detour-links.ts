@@ -5,8 +5,8 @@ import { arrow } from '../layout/symbols.js';
 import type { Emphasis } from '../model/diagram.js';
 import { type DrawnRelation, symbolOf } from '../model/picture.js';
 import { PEN_BOX, penBox } from './answer-fields.js';
-import type { DetourCaptions } from './detour.js';
 import { proseLines, proseWidth } from './prose-width.js';
+import type { DetourCaptions } from './table.js';
 import { leftOf, type TableGrid } from './table-grid.js';
 
 /* What is between and around the frames of a detour: the signs, the captions and their arrows. */

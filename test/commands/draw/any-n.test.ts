@@ -24,6 +24,11 @@ describe('which figure is drawn', () => {
     async (option) => expect(await drawn(`-n any ${option}`)).toBe(await drawn('-n any')),
   );
 
+  test.each(['-n any', '--failures crash', '--validity weak', '--values 2'])(
+    '-f any means the same with %s',
+    async (option) => expect(await drawn(`-f any ${option}`)).toBe(await drawn('-f any')),
+  );
+
   test.each(['alpha^i', 'alpha_j^i', 'β^i_j'])('%s needs no -n', async (family) => {
     const figure = await drawn(family);
     expect(figure).toContain('p_{n-1}');
@@ -51,9 +56,7 @@ describe('which figure is drawn', () => {
 });
 
 describe('what needs a number', () => {
-  test.each([
-    '-f 2',
-    '-f 0',
+  const NEEDING_NUMBERS = [
     '-r 2',
     '--values 3',
     '--failures send-omission',
@@ -65,6 +68,12 @@ describe('what needs a number', () => {
     '--link 1',
     '--detour',
     '--levels',
+    '--outline',
+    '--ends',
+    '--at 1',
+    '--validity commit',
+    '--deadline 1',
+    '-o proof.mmd',
     '--animate --format svg',
     '--blank',
     '--blank-witnesses',
@@ -76,11 +85,47 @@ describe('what needs a number', () => {
     'alpha_j^1',
     '0110',
     'alpha^i alpha_j^i',
-  ])('-n any with %s is a usage error that says so', async (option) => {
-    const { exit, stdout, stderr } = await sameview(`draw -n any ${option}`);
+  ];
+
+  async function refusal(options: string): Promise<string> {
+    const { exit, stdout, stderr } = await sameview(`draw ${options}`);
     expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
-    expect(stderr).toContain('needs a number of processes');
-  });
+    return stderr;
+  }
+
+  test.each([...NEEDING_NUMBERS, '-f 2', '-f 0', "'alpha^i|p1'"])(
+    '-n any with %s is a usage error that says so',
+    async (option) => {
+      expect(await refusal(`-n any ${option}`)).toContain('needs a number of processes');
+    },
+  );
+
+  test.each(NEEDING_NUMBERS.filter((option) => option.startsWith('-')))(
+    'a family without -n also refuses %s',
+    async (option) => {
+      expect(await refusal(`alpha^i ${option}`)).toContain('needs a number of processes');
+    },
+  );
+
+  test.each([...NEEDING_NUMBERS, '-n 4', '-r 1', 'alpha^i'])(
+    '-f any with %s is a usage error that does not speak of one crash',
+    async (option) => {
+      const stderr = await refusal(`-f any ${option}`);
+      expect(stderr).toContain('-f any');
+      expect(stderr).not.toMatch(/one crash|number of processes/);
+    },
+  );
+
+  test.each(['-n any', '-n 4', ''])(
+    'for two names with variables and "%s", the hint leads to the general link',
+    async (size) => {
+      const stderr = await refusal(`alpha_j^i 'alpha_{j+1}^i' ${size}`);
+      const [, options] = /"sameview\s+draw\s([^"]*)"/.exec(stderr)!;
+      const slides = await drawn(options!.replace(/\s+/g, ' '));
+      expect(frameTitles(slides)).toHaveLength(1);
+      expect(slides).toContain('$\\alpha_{j+1}^{i}$');
+    },
+  );
 
   test('with a number for -n, the hint for two variables offers -n any', async () => {
     expect((await sameview('draw alpha_j^i -n 4')).stderr).toContain('-n any');
@@ -111,10 +156,19 @@ describe('the looks', () => {
     expect(slides).not.toContain('\\only<2');
   });
 
-  test('with --title, the title of a step becomes its subtitle', async () => {
+  test('with --title, the frame’s title has both, as some themes show no subtitle', async () => {
     const slides = await drawn('alpha^i --format beamer --title Mine');
-    expect(slides).toContain('\\frametitle{Mine}');
-    expect(slides).toContain('\\framesubtitle{The executions $\\alpha^{i}$}');
+    expect(frameTitles(slides)).toEqual(['Mine -- The executions $\\alpha^{i}$']);
+  });
+
+  slowTest('-f any --no-text has no words in any frame', async () => {
+    const slides = await drawn('-f any --no-text --format beamer');
+    const texts = Array.from(
+      slides.matchAll(/^\\sameviewtext.*?\}(\{.*\})%/gm),
+      ([, text]) => text!,
+    );
+    expect(texts).toContain('{$L_{j}$}');
+    expect(texts.filter((text) => /[a-z]{2}/.test(text.replace(/\\\w+/g, '')))).toEqual([]);
   });
 
   test.each([
@@ -137,5 +191,30 @@ describe('the looks', () => {
 
   test('in text, a range has a line of dots, and a brace counts the lost messages', async () => {
     expect(await drawn('alpha_j^i')).toMatch(/^p_\{n-j\} .*ø─│┐.*\n +│: .*├j.*\np_\{n-1\} .*ø─│┘/m);
+  });
+});
+
+describe('--frames', () => {
+  const framesOf = (slides: string) => slides.match(/\\begin\{frame\}.*?\\end\{frame\}/gs)!;
+
+  slowTest.each(['-n any', '-f any'])('keeps those frames of %s unchanged', async (size) => {
+    const all = framesOf(await drawn(`${size} --format beamer`));
+    const part = framesOf(await drawn(`${size} --format beamer --frames 9,2..3 --frames 3`));
+    expect(part).toEqual([all[1], all[2], all[8]]);
+  });
+
+  test.each([
+    ['-f any --format beamer --frames 0', 'count from 1'],
+    ['-f any --format beamer --frames 3..2', 'is not a frame or a range'],
+    ['-f any --format beamer --frames 1,,2', 'is not a frame or a range'],
+    ['-f any --format beamer --frames 12..14', 'the frames 1..13'],
+    ['-n any --format beamer --frames 12', 'the frames 1..11'],
+    ['-f any --frames 1', 'applies only to the slides'],
+    ['alpha^i -n any --format beamer --frames 1', 'applies only to the slides'],
+    ['-n 4 -f 1 --format beamer --frames 1', 'applies only to the slides'],
+  ])('draw %s is a usage error', async (options, words) => {
+    const { exit, stderr } = await sameview(`draw ${options}`);
+    expect(exit).toBe(2);
+    expect(stderr).toContain(words);
   });
 });

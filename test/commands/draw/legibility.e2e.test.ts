@@ -26,6 +26,7 @@ const COMMANDS: Record<KindName, readonly string[]> = {
     `replicate ${STORY} --messages all`,
   ],
   general: ['draw -n any', 'draw alpha^i', 'draw alpha_j^i', 'draw beta_j^i'],
+  induction: ['draw -f any'],
   detour: ['draw -n 4 -f 2 --detour'],
   outline: ['draw -n 4 -f 2 --outline', 'draw -n 6 -f 4 --outline'],
   argument: ['draw -n 4 -f 2', 'draw -n 5 -f 3', 'draw -n 6 -f 4', 'draw -n 10 -f 5'],
@@ -137,6 +138,29 @@ test.each([
     }
   },
 );
+
+test('the figure for any f leaves room for a caption on an article’s page', async () => {
+  const { pictures, stderr } = await measured('draw -f any');
+  expect(pictures).toHaveLength(1);
+  expect(stderr).toBe('');
+});
+
+test.each([
+  ['-n 4 -f 2', 1],
+  ['-n 4 -f 2 --no-caption', 1],
+  ['-n 7 -f 1', 1],
+  ['-n 3 -f 1 --levels', 1],
+  ['-n 4 -f 2 --detour', 1],
+  ["'0000 ~ 0000 p0@1-p3 ~ 0000 p0@1-p2,p3' -f 2", 1],
+  ['-n 3 -f 1', 0],
+  ['-n 4 -f 2 --no-text', 0],
+  ['-n 4 -f 2 --blank-witnesses', 0],
+  ['-n 4 -f 2 --detour --blank-witnesses', 0],
+])('the slides for %s state full information %i times', async (options, times) => {
+  const { stdout } = await outputOf(`draw ${options} --format beamer`);
+  const [narrow] = stdout.split('\\else % 16:9');
+  expect(narrow!.split('information')).toHaveLength(times + 1);
+});
 
 test.each([3, 4, 5])('a counterexample with %i processes is one slide', async (n) => {
   const { stdout } = await outputOf(`refute floodset -n ${n} -f 1 -r 1 --format beamer`);

@@ -13,6 +13,7 @@ import {
 } from '../request.js';
 import { readChainFile } from './chain-file.js';
 import { generateChain, readLemmas } from './computed-chain.js';
+import { readGeneral } from './general-subject.js';
 import type { DrawSubject } from './subject.js';
 import { processesForNames, readTextbookNames } from './textbook-names.js';
 import { areExecutions, hasForgery, readExecutions } from './written-executions.js';
@@ -26,6 +27,10 @@ export async function readSubject(
   context: Context,
   request: DrawRequest,
 ): Promise<DrawSubject | ByzantineInput> {
+  const general = await readGeneral(context, request);
+  if (general) {
+    return general;
+  }
   if (request.figure === 'detour') {
     const { readDetour } = await import('./detour-chain.js');
     return readDetour(context, request);

@@ -4,6 +4,7 @@ import type { NamePattern } from '../../../model/notation/pattern.js';
 import type { CheckedChain } from '../../../proof/check/checked-chain.js';
 import type { Goal } from '../../../proof/verdict/goal.js';
 import type { ProofStatus } from '../../../report/chain/status.js';
+import type { GeneralFigure } from '../../../report/figure-content/table/general-proof.js';
 import type { LevelsOptions } from '../../../report/figure-content/table/levels-picture.js';
 import type { DrawnStatements } from '../../../report/figure-content/table/statements-picture.js';
 import type { Chain } from '../../../similarity/chain/chain.js';
@@ -15,7 +16,7 @@ import type { QuestionOptions } from '../../model/question.js';
 import type { ProofFile } from '../../proof/find-proof.js';
 
 /** What `draw` has read, before a figure is chosen for it. */
-export type DrawSubject = ExcerptSubject | FaultySubject;
+export type DrawSubject = ExcerptSubject | FaultySubject | GeneralSubject;
 
 /** A subject that has consecutive executions to show. */
 export type ExcerptSubject = ListSubject | FileSubject | ComputedSubject;
@@ -62,6 +63,14 @@ export interface ComputedSubject extends Numbered {
 export interface FaultySubject extends MissingChain {
   readonly kind: 'faulty';
   readonly file: InputFile;
+  readonly status?: undefined;
+}
+
+/** The textbook's proof for any n or any f, or one of its families for any n. */
+export interface GeneralSubject {
+  readonly kind: 'general';
+  readonly size: 'anyN' | 'anyF';
+  readonly family: GeneralFigure | undefined;
   readonly status?: undefined;
 }
 

@@ -16,8 +16,8 @@ import type { Context } from '../../framework/host/context.js';
 import { assertChainDrawable } from '../../framework/output/figure-limits.js';
 import { asChainOptions, impliedProcesses, modelOf } from '../../model/model-of.js';
 import { withRequiredProblem } from '../../model/question.js';
-import { generalFamily } from '../general-figure.js';
 import type { DrawRequest, ProofRequest } from '../request.js';
+import { generalFamily, generalLinkHint } from './general-subject.js';
 import { familyIn, type ListSubject } from './subject.js';
 
 /**
@@ -48,7 +48,8 @@ export function readTextbookNames(
     if (resolved.kind === 'no-execution') {
       const hasGeneralFigure = generalFamily(formatPattern(pattern)) !== undefined;
       const alternative = hasGeneralFigure ? ', or draw the general case with -n any' : '';
-      throw usageError(resolved.message, resolved.hint && resolved.hint + alternative);
+      const hint = resolved.hint && (generalLinkHint(operands) ?? resolved.hint + alternative);
+      throw usageError(resolved.message, hint);
     }
 
     const name = formatPattern(pattern, { ...modelValues(model), ...variables });
@@ -77,7 +78,10 @@ export function processesForNames(
 
   const processes = input.processes ?? (isFile ? undefined : impliedProcesses(input.faulty));
   if (processes === undefined && !isFile) {
-    throw usageError(`${visible(operand)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
+    throw usageError(
+      `${visible(operand)} requires -n and -f`,
+      generalLinkHint(operands) ?? 'add a model, such as -n 4 -f 1',
+    );
   }
   return operands.every(looksLikeName) ? processes : undefined;
 }

@@ -8,6 +8,16 @@ export const SUBJECTS = {
   /** A chain that is drawn from a file, standard input or the command line. */
   writtenChain: ['applies only to a generated chain', 'remove the option'],
   executions: ['requires a chain'],
+  /** A figure of the proof for one crash and any n. */
+  anyN: [
+    'needs a number of processes',
+    'give one, such as -n 4; a figure for any n shows consensus with one crash in one round',
+  ],
+  /** The figure of the induction. */
+  anyF: [
+    'cannot be used with -f any, which draws consensus with crashes in f rounds for all n ≥ f+2',
+    'remove it, or give numbers such as -n 4 -f 2',
+  ],
   shard: [
     'applies to whole chains, not to shards',
     'use "merge --claim" on the results of all shards',

@@ -1,8 +1,9 @@
 import { type Viewport, viewportOf } from '../../../draw/model/viewport.js';
 import { describeTable } from '../../../draw/table/describe-table.js';
-import { asDetour, type Detour, type DetourCaptions } from '../../../draw/table/detour.js';
+import { asDetour, type Detour } from '../../../draw/table/detour.js';
 import {
   type ChainTable,
+  type DetourCaptions,
   type TableRow,
   tableWords,
   withoutStep,
@@ -151,6 +152,7 @@ function detourWords(
     turnReason: `${to} cannot tell anyone`,
     back: `3. restore ${to}`,
     noLink: `no link: ${to} notices, and tells everyone in round ${model.rounds}`,
+    onSlides: { noLink: `no link: with full information, ${to} tells everyone` },
   };
 }
 

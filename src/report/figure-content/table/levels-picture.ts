@@ -78,11 +78,17 @@ export function levelsPicture(link: ProofLevel, options: LevelsOptions): ProofTa
       lead: [lead],
       asked: { title: titleFor('the chain'), reading },
       rows: withInheritedSenders(rows, model),
+      mentionsRelay: link.path.some((level) => hidesChange(level) && levelPlan(level, names)),
       caption: crashPerRound(link, names),
       sketchNote: isSketch ? FILLED_SKETCH_CAPTION : undefined,
     },
     options,
   );
+}
+
+/** Whether a level changes an input or a message, which someone could pass on. */
+function hidesChange({ action }: ProofLevel): boolean {
+  return action.kind === 'input' || 'to' in action;
 }
 
 /**

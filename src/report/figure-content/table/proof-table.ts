@@ -58,6 +58,7 @@ export function proofTable(
         title: asked.title,
         claim: undefined,
         cellNote: undefined,
+        mentionsRelay: false,
         lead: [setting.filter(Boolean).join(' ')],
         contradiction: undefined,
         caption: undefined,
