@@ -68,14 +68,15 @@ test.each([
 
 test('only an f that the user gave is said to have no chain', async () => {
   const secondLine = async (line: string) => (await sameview(line)).stdout.split('\n')[1];
-  expect(await secondLine('similar 000 111 -r 2')).toBe(
+  expect(await secondLine("similar '0000 p0@1 p1@1' 1111 -r 2")).toBe(
     'Use -f to ask whether a chain of links connects them (≈).',
   );
   expect(await secondLine('similar 000 111 -r 2 -f 1')).toMatch(/^No chain connects them/);
 });
 
 test.each([
-  ['000 100', undefined],
+  ['000 100', true],
+  ["'0000 p0@1 p1@1' 1111 -r 2", undefined],
   ['000 100 -f 0 -r 1', false],
   ["000 '000 p0@1'", true],
 ])('in JSON, `connected` for %s is %s', async (ends, connected) => {

@@ -43,17 +43,24 @@ test('every version that has recordings is listed as a release', () => {
 
 /**
  * In 1.4 and 1.5, every ellipsis was a gap. In 1.4, each false instance had a diagnostic. Up to
- * 2.0.0, a sketch was `rejected` by `verify`, and a proof with a late deadline was `accepted`.
+ * 2.0.0, a sketch was `rejected` by `verify`, and a proof with a late deadline was `accepted`. Up to
+ * 5.1.0, an inferred f could be less than the number of rounds.
  */
 const CHANGED = [
   'verify sketch.chain false-steps.chain',
   'check -n 4 -f 2 --deadline 1,2,3',
   'check ellipsis.chain',
+  'view 010',
+  'similar 000 111',
   'check false-steps.chain --all',
   'check ellipsis.chain',
   'check false-steps.chain class/bob/proof.chain --all',
   'draw ellipsis.chain --levels',
+  'similar 000 111',
+  'similar 000 111',
   'check -n 4 -f 2 --deadline 1,2,3',
+  'view 010',
+  "view '0100 p0@1-p3' -r 2 --process p1",
 ];
 
 test('the scenarios of each release since 1.4.0 pass, or do so after one update', async () => {
