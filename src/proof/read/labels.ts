@@ -31,6 +31,7 @@ export class LabelReader {
   labelOf(text: StepText): string | undefined {
     if (this.consumer.labels === 'none') return undefined;
     const comment = this.read(text.term.comment);
+    if (this.consumer.labels === 'written') return text.variables ? undefined : comment;
     return text.variables ? (text.ownName ?? comment) : (comment ?? text.ownName);
   }
 }

@@ -86,8 +86,11 @@ export interface InvalidExecution {
 
 /** Receives the steps of a chain in order. */
 export interface StepConsumer {
-  /** The label that the next step needs: none, its comment, or that with its outline's headings. */
-  readonly labels: 'none' | 'comment' | 'outline';
+  /**
+   * The label that the next step needs. `written` is only what the author wrote for this very
+   * execution. `comment` may also be a defined name, and `outline` adds the comment's headings.
+   */
+  readonly labels: 'none' | 'written' | 'comment' | 'outline';
   /** Returns false to stop the reading. */
   take(step: ReadStep | Unreadable): boolean;
 }

@@ -66,7 +66,7 @@ export function* findPath(
   const unused = gaps.undecided.find((it) => !path.edges.some(({ gap }) => gap?.at === it.gap.at));
   return {
     size: path.edges.length + 1,
-    steps: ({ labels }) => pathSteps(path, labels !== 'none'),
+    steps: ({ labels }) => pathSteps(path, labels),
     hasArbitraryEnds: ends !== candidates[0] && !requirements.from && !requirements.to,
     summary,
     addNotes() {

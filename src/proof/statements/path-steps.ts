@@ -1,17 +1,18 @@
-import { type ReadResult, type ReadStep, stepTo } from '../read/step.js';
+import { type ReadResult, type ReadStep, type StepConsumer, stepTo } from '../read/step.js';
 import type { StepText } from '../read/step-text.js';
 import type { StatedEdge, StatedPath } from './stated-graph.js';
 
 /** The steps along a path, as if they had been written one after another. */
 export function* pathSteps(
   { start, edges }: StatedPath,
-  hasLabels: boolean,
+  labels: StepConsumer['labels'],
 ): Generator<ReadStep, ReadResult> {
   let arrival: StatedEdge | undefined;
   // All statements that reach, equate or leave an execution have a spelling of it.
   let spellings = [start];
+  const hasLabels = labels !== 'none' && labels !== 'written';
   const step = (): ReadStep => {
-    const label = hasLabels ? spellings.map(labelOf).find((it) => it?.trim()) : undefined;
+    const label = spellings.map(hasLabels ? labelOf : commentOf).find((it) => it?.trim());
     const { witness, gap, isEllipsis, source } = arrival ?? {};
     const sign = isEllipsis ? '…' : gap ? '≈' : '~';
     const read = stepTo(spellings[0]!, { sign: arrival && sign, witness, gap, label });
@@ -32,6 +33,10 @@ export function* pathSteps(
 }
 
 /** The comment of a line with variables is about the statement, and not about an execution. */
+function commentOf(text: StepText): string | undefined {
+  return text.variables ? undefined : text.term.comment;
+}
+
 function labelOf(text: StepText): string | undefined {
-  return (text.variables ? undefined : text.term.comment) ?? text.ownName;
+  return commentOf(text) ?? text.ownName;
 }

@@ -1,12 +1,15 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { failureFields } from '../../../model/failures/adversary.js';
 import { failuresOf } from '../../../model/failures/failure-kinds.js';
+import { Definitions } from '../../../model/notation/definitions.js';
 import { withPlainCharacters } from '../../../model/notation/forgery-notation.js';
 import { formatNamed } from '../../../model/notation/notation.js';
 import { textbookNameIn } from '../../../model/notation/parse.js';
 import { textbookNameOf } from '../../../model/notation/textbook-name.js';
+import { falseNameNote, isFalseName } from '../../../proof/check/false-name.js';
 import { parseLeniently } from '../../../proof/read/execution.js';
 import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
+import { itemAt } from '../../../support/collections/item-at.js';
 import { textLine } from '../../../support/input/lines.js';
 import type { Names } from '../../../support/text/names.js';
 import { usageError } from '../../framework/command-error.js';
@@ -35,7 +38,8 @@ export function readExecutions(context: Context, request: ExecutionRequest): Lis
   const { first, rounds = input.faulty } = input;
   const lines = operands.map((operand) => textLine(operand, 1));
   const texts = lines.map((line) => line?.text ?? '');
-  const parsed = parseArguments(texts, sourcesOf(texts), { ...input, rounds });
+  const sources = sourcesOf(texts);
+  const parsed = parseArguments(texts, sources, { ...input, rounds });
   const executions = parsed.map(({ execution }) => execution);
 
   const size = smallestModel(executions, input);
@@ -50,9 +54,18 @@ export function readExecutions(context: Context, request: ExecutionRequest): Lis
   }
 
   const notations = notationTitles(parsed, namesIn({ model, first }, request), first);
+  const definitions = new Definitions(model, first ?? 0);
+  const labels = executions.map((execution, i) => {
+    const label = lines[i]?.comment?.trim() ?? '';
+    if (!isFalseName(label, execution, definitions)) {
+      return label;
+    }
+    context.reading(itemAt(sources, i)).note({ line: 1, column: 1 }, falseNameNote(label));
+    return undefined;
+  });
   const steps = executions.map((execution, i): NumberedStep => {
     const textbookName = textbookNameIn(texts[i] ?? '') && textbookNameOf(execution);
-    const ownName = lines[i]?.comment?.trim() || textbookName;
+    const ownName = labels[i] || textbookName;
     const name = ownName || notations?.[i];
     return { index: BigInt(i), execution, witness: undefined, name, isNotation: !ownName };
   });

@@ -38,6 +38,7 @@ interface CachedPart<T> {
 export class ExecutionScanner {
   execution: Execution = { inputs: [], crashes: [] };
   witness: number | undefined;
+  hasName = false;
   #number = 0;
   #bytes: Uint8Array = NONE;
   #view: DataView = viewOf(NONE);
@@ -68,6 +69,7 @@ export class ExecutionScanner {
       this.witness = this.#number;
     }
     const name = this.#after(at, NAME);
+    this.hasName = name > 0;
     if (name > 0) at = this.#skipName(name);
     if (at < 0 || this.#byte(at) !== CLOSE_OBJECT) return -1;
     this.execution = { inputs: this.#inputs!.part, crashes };

@@ -241,7 +241,9 @@ export class JsonReader<Consumer extends StepConsumer> implements ChainReader<Co
     at: Position,
     isScanned = false,
   ): ReadResult | undefined {
-    if (this.consumer!.labels === 'outline' || (!isScanned && !this.#scan(bytes, start, end)))
+    const { labels } = this.consumer!;
+    const isRead = labels !== 'outline' && (isScanned || this.#scan(bytes, start, end));
+    if (!isRead || (labels === 'written' && this.#scanner.hasName))
       return this.#parseExecution(bytes.subarray(start, end), at);
     const { execution, witness } = this.#scanner;
     const located = (): Located | Invalid => this.#locate(bytes.subarray(start, end), at);

@@ -112,7 +112,9 @@ slowLaw(
   // A repeated first line makes a proof in pieces, which is never given to the threads.
   if (other.reading.notes.some((it) => it.message.includes('separate statements'))) return;
   expect(report(split, requirements)).toEqual(report(sequential, requirements));
-  expect(one.reading.notes).toEqual(other.reading.notes);
+  // The note on a label is added after the reading, where `inBlocks` has stopped.
+  const onReading = other.reading.notes.filter(({ message }) => !message.startsWith('the label'));
+  expect(one.reading.notes).toEqual(onReading);
 });
 
 test.each(FILES.map((text, i) => [i, text] as const))(
