@@ -34,7 +34,7 @@ import type {
 import { slipsIn } from './slips.js';
 import { misspelledWord, otherConventions, otherSpellings } from './spellings.js';
 import { suspectTerms } from './suspects.js';
-import { FixTrials } from './trials.js';
+import { FixTrials, type TrialTest } from './trials.js';
 import { otherWitnesses } from './witnesses.js';
 
 /** The candidates for an error in a chain, and how each of them is tried and scored. */
@@ -159,7 +159,10 @@ export class FixableChain implements Fixable<ScoredDraft> {
     }
     // The scorer knows only which signs hold, so a full check must confirm that the error is gone.
     const wholeStep = outcome === OUTCOMES.stepHolds;
-    return (await this.#trials.removesError(trial.candidate, { wholeStep })) ? outcome : undefined;
+    const isKept =
+      (await this.#trials.removesError(trial.candidate, { wholeStep })) &&
+      (!wholeStep || (await this.#trials.passesInRange('repairsStep', trial.candidate)));
+    return isKept ? outcome : undefined;
   }
 
   async after({
@@ -183,14 +186,16 @@ export class FixableChain implements Fixable<ScoredDraft> {
     const trials = this.#trials;
     const group = (
       candidates: readonly FixCandidate[],
-      test: 'repairsStep' | 'repairsAll' | 'removesError',
+      test: TrialTest,
       outcome: string,
     ): CandidateGroup<FixOffer<ScoredDraft>> => ({
       // The other groups must leave about half of the budget for a misspelled word.
       share: this.#word && outcome !== OUTCOMES.wordIsRead ? 0.3 : 1,
       candidates: () => candidates.filter((candidate) => !this.isExcluded(candidate)),
       attempt: async (candidate) =>
-        (await trials[test](candidate)) && (await this.#gate.admits(candidate.edits))
+        (await trials[test](candidate)) &&
+        (await this.#gate.admits(candidate.edits)) &&
+        (await trials.passesInRange(test, candidate))
           ? { candidate, outcome }
           : undefined,
     });
@@ -209,6 +214,10 @@ export class FixableChain implements Fixable<ScoredDraft> {
       group(namesPn ? [] : this.#insertions, 'repairsStep', OUTCOMES.stepHolds),
       respelling,
     ];
+  }
+
+  completesRange(candidate: FixCandidate): Promise<boolean> {
+    return this.#trials.passesInRange('completesProof', candidate);
   }
 
   verdictAfter(edits: readonly FixEdit[]): Promise<FinalVerdict> {

@@ -14,6 +14,7 @@ import { editFor } from './hints/correction.js';
 import { indexLimitIn } from './hints/index-limits.js';
 import { leftoverIn } from './hints/leftovers.js';
 import {
+  COMMENT_HINT,
   exampleFor,
   notALink,
   type SyntaxAdvice,
@@ -179,7 +180,7 @@ function notationFault(
   }
   const { witness, execution, meaning } = exampleFor(model, first);
   const example = `"~${witness} ${execution}"${meaning}`;
-  const format = `write the witness, the inputs and the failures, as in ${example}`;
+  const format = `write the witness, the inputs and the failures, as in ${example}; ${COMMENT_HINT}`;
   // The hint corrects one step. Text before an "=" may be a label, which it removes.
   const { signAt, textAt, text } = term;
   const end = line.text.slice(textAt).search(/[~≈]|$/) + textAt;

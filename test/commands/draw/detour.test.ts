@@ -25,7 +25,7 @@ test.each(FORMATS)('the format %s numbers and names the processes as asked', asy
 
   const names = '--process-names Ada,Bob,Cyd,Dee';
   const { stdout: named } = await sameview(`${DETOUR} --format ${format} ${names}`);
-  expect(named).toContain('Dee notices');
+  expect(named).toMatch(/Dee notices|full information, Dee/);
 });
 
 test.each([
@@ -50,9 +50,9 @@ test.each([
 test.each(FORMATS)('in the format %s, a question leaves out what answers it', async (format) => {
   const asked = async (blanks: string) =>
     (await sameview(`${DETOUR} --format ${format} ${blanks}`)).stdout;
-  expect(await asked('')).toMatch(/notices/);
+  expect(await asked('')).toMatch(/notices|full information/);
 
-  const argument = /notices|cannot tell|second crash/;
+  const argument = /notices|full information|cannot tell|second crash/;
   expect(await asked('--blank-witnesses')).not.toMatch(argument);
   const withBlankFrames = await asked('--blank-executions B..E');
   expect(withBlankFrames).not.toMatch(argument);

@@ -68,6 +68,7 @@ function draftWith(guesses: readonly Guess[], budget = new FixBudget()): Fixable
         attempt: async (candidate) => ({ candidate, outcome: 'The step holds.' }),
       },
     ],
+    completesRange: async () => true,
     verdictAfter: async () => ACCEPTED,
   };
 }

@@ -159,7 +159,9 @@ function notesOn(
   const invalidLink = isEvident || isMereList(excerpt) ? undefined : brokenLink(excerpt);
   if (invalidLink !== undefined) {
     const reason = whyBroken(excerpt, invalidLink, { first: subject.first });
-    notes.push(`note: link ${invalidLink} is invalid, because ${reason}\n`);
+    const isGap = excerpt.steps.some(({ index, gap }) => index === invalidLink && gap);
+    const fault = isGap ? `step ${invalidLink} is false` : `link ${invalidLink} is invalid`;
+    notes.push(`note: ${fault}, because ${reason}\n`);
   }
   return notes;
 }

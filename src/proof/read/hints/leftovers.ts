@@ -46,7 +46,7 @@ export function leftoverIn(rest: string, isAfterSign: boolean): Explanation | un
   if (words)
     return {
       message: `${quote(words.trim())} is not part of the notation`,
-      hint: 'remove the words in front of the statement, or move them to a comment',
+      hint: 'remove the words in front of the statement, or move them to a # comment',
     };
   if (isAfterSign && VARIABLE_INPUT.test(rest))
     return {

@@ -192,9 +192,13 @@ function sampleDefinition(name: NamePattern, n: number): string {
   return `${formatName(defined)} := ${n > 12 ? '0^n' : '0'.repeat(n)}`;
 }
 
-const PATTERN_HINT =
-  'write a name or the inputs, and then the failures, as in "α^i p_i@1-p_{n-1}"; ' +
-  'start a comment with #';
+/** Ends each general hint, because what cannot be read may be meant as a remark. */
+export const COMMENT_HINT = 'start a comment with #';
+
+const PATTERN_HINT = [
+  'write a name or the inputs, and then the failures, as in "α^i p_i@1-p_{n-1}"',
+  COMMENT_HINT,
+].join('; ');
 
 /** Shows where a missing round belongs in the user's own line. Only the user knows which round. */
 function roundHint(text: string, offset: number): string | undefined {
@@ -249,7 +253,9 @@ export function notALink(text: string, at: Position, typed = text): SyntaxAdvice
     text: /^[~≈]/.test(fixed.text) ? fixed.text : `~ ${fixed.text}`,
     slips: [...fixed.slips, 'missing ~'],
   };
-  const hint = link ? `write "${link.text}"` : 'start the line with ~ and, optionally, its witness';
+  const hint = link
+    ? `write "${link.text}"`
+    : `start the line with ~ and, optionally, its witness; ${COMMENT_HINT}`;
   return {
     diagnostic: diagnosticOf('format.syntax', at, mistake ?? `expected "~" before ${found}`, hint),
     correction: link ? replacingCode(text, link) : undefined,

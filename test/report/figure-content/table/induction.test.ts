@@ -180,7 +180,7 @@ function expectTrueLines({ diagram }: TableCell, real: Execution, { lines, colum
   for (const [line, { crash, value }] of diagram.rows.entries()) {
     for (const process of lines[line]!) {
       const round = real.crashes.find((it) => it.process === process)?.round;
-      expect(crash ? columns[crash.column] : [undefined]).toContain(round);
+      expect(typeof crash === 'object' ? columns[crash.column] : [undefined]).toContain(round);
       expect([undefined, `${real.inputs[process]}`]).toContain(value);
     }
   }
