@@ -43,8 +43,8 @@ test('every version that has recordings is listed as a release', () => {
 
 /**
  * In 1.4 and 1.5, every ellipsis was a gap. In 1.4, each false instance had a diagnostic. Up to
- * 2.0.0, a sketch was `rejected` by `verify`, and a proof with a late deadline was `accepted`. Up to
- * 5.1.0, an inferred f could be less than the number of rounds.
+ * 2.0.0, a sketch was `rejected` by `verify`, and a proof with a late deadline was `accepted`. Up
+ * to 5.1.0, an inferred f could be less than the number of rounds.
  */
 const CHANGED = [
   'verify sketch.chain false-steps.chain',

@@ -52,6 +52,14 @@ const log = (events: number): string =>
   '{"format":"sameview/replication-trace","version":1,"servers":["p0"]}\n' +
   '{"event":"promise","server":"p0","ballot":1}\n'.repeat(events);
 
+const counting = (turns: number): string =>
+  `sameview/proof 1\nn=3 f=1\ntheorem:\n  for k from 1 to ${turns}:\n    do nothing`;
+
+/** A lemma without a contract that uses itself so many times. */
+const descending = (depth: number): string =>
+  'sameview/proof 1\nn=3 f=1\nlemma down(; d):\n  if d > 0:\n    down(; d-1)\n' +
+  `theorem:\n  down(; ${depth})`;
+
 /** Loops inside each other, each over all processes that have no name yet. */
 const proof = (n: number): string =>
   `sameview/proof 1\nn=${n} f=3 rounds=1\ntheorem:
@@ -115,6 +123,19 @@ const LIMITS: readonly Limit[] = [
     isUnstated: true,
     past: { line: 'check -', stdin: proof(48) },
     within: { line: 'check -', stdin: proof(20) },
+  },
+  {
+    what: 'Work in a proof that is run',
+    maximum: '25,000,000 steps, about one for each link',
+    isUnstated: true,
+    past: { line: 'check -', stdin: counting(25_000_001) },
+    within: { line: 'check -', stdin: counting(1_000) },
+  },
+  {
+    what: 'Nested uses and blocks in it',
+    maximum: '400',
+    past: { line: 'check -', stdin: descending(400) },
+    within: { line: 'check -', stdin: descending(150) },
   },
   {
     what: 'Messages in an expanded proof',

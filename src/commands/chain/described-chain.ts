@@ -8,7 +8,7 @@ import { type FalseStep, falseStepOf } from '../../proof/faults/false-step.js';
 import { isUnparsed } from '../../proof/faults/faults.js';
 import { expand } from '../../proof/lemmas/expand.js';
 import { tooLargeToExpand } from '../../proof/lemmas/expansion-limit.js';
-import { readProof } from '../../proof/lemmas/format/read.js';
+import { readProofDraft } from '../../proof/lemmas/format/read.js';
 import { fileVerdict } from '../../proof/verdict/file-verdict.js';
 import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import type { Chain } from '../../similarity/chain/chain.js';
@@ -69,7 +69,7 @@ async function expandProof(
 ): Promise<Expanded> {
   context.assertApplicable('proofFile');
   assertTextbookAnswers(options.question, 'a proof with lemmas');
-  const read = await readProof(input);
+  const read = await readProofDraft(input);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, name);
   const model = await proofModel(context, read.model, options, name);
   assertExpandable(model);

@@ -4,9 +4,10 @@ import { modelFault } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { defaultRounds } from '../../model/failures/whole-bound.js';
 import { checkingProof } from '../../proof/lemmas/check.js';
+import { idleLoopHint } from '../../proof/lemmas/errors/asides.js';
 import { explainVerdict, type ProofError } from '../../proof/lemmas/errors/explain.js';
 import { lemmasEvidence } from '../../proof/lemmas/evidence.js';
-import type { ReadProof } from '../../proof/lemmas/format/result.js';
+import type { ParsedProof } from '../../proof/lemmas/format/result.js';
 import type { ProofEvidence } from '../../proof/verdict/evidence.js';
 import { type Goal, isPartEnough } from '../../proof/verdict/goal.js';
 import { CommandError } from '../framework/command-error.js';
@@ -14,7 +15,7 @@ import type { Context } from '../framework/host/context.js';
 import { perform } from '../framework/host/perform.js';
 import { impliedProcesses, modelError, withProcessesHint } from '../model/model-of.js';
 
-/** The kernel's verdict on a proof with lemmas, or its error in words. */
+/** The verdict on a proof with lemmas, or its error in words. */
 type CheckedLemmas = { readonly evidence: ProofEvidence } & (
   | { readonly kind: 'accepted'; readonly verdict: ProofAccepted }
   | (ProofError & { readonly kind: 'rejected' })
@@ -24,7 +25,7 @@ type CheckedLemmas = { readonly evidence: ProofEvidence } & (
 /** Checks a proof in a model, one case at a time. */
 export async function checkLemmas(
   context: Context,
-  read: ReadProof,
+  read: ParsedProof,
   model: Model,
   claim?: Claim,
 ): Promise<CheckedLemmas> {
@@ -32,6 +33,9 @@ export async function checkLemmas(
   const verdict = await perform(context, { doing: 'checked', unit: 'steps' }, work);
   const evidence = lemmasEvidence(read, model, verdict);
   if (verdict.kind === 'accepted') {
+    if (verdict.idleLoop && verdict.claim !== 'bound' && claim === undefined) {
+      await context.note(`note: ${idleLoopHint(verdict.idleLoop, read)}\n`);
+    }
     return { kind: 'accepted', verdict, evidence };
   }
 

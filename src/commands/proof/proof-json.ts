@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { readProof } from '../../proof/lemmas/format/read.js';
+import { readProof } from '../../proof/lemmas/format/kernel-proof.js';
 import { writeProofJson } from '../../proof/lemmas/format/write.js';
 import { bytesOf } from '../../support/input/bytes.js';
 

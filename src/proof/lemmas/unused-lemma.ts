@@ -1,13 +1,13 @@
 import { type Diagnostic, diagnosticOf } from '../../support/input/diagnostic.js';
 import { quote } from '../../support/text/json.js';
 import { usesIn } from './errors/recursion.js';
-import type { ReadProof } from './format/result.js';
+import type { ParsedProof } from './format/result.js';
 
 /**
  * Returns the error for the first lemma that the theorem does not use, not even through other
  * lemmas. The kernel checks only the cases that the theorem reaches, so such a lemma may be false.
  */
-export function unusedLemma({ proof, at }: ReadProof): Diagnostic | undefined {
+export function unusedLemma({ proof, at }: ParsedProof): Diagnostic | undefined {
   const used = new Set(usesIn(proof.theorem).map(({ lemma }) => lemma));
   // A loop over a set also visits what is added on the way.
   for (const index of used) {

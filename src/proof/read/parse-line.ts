@@ -180,7 +180,8 @@ function notationFault(
   }
   const { witness, execution, meaning } = exampleFor(model, first);
   const example = `"~${witness} ${execution}"${meaning}`;
-  const format = `write the witness, the inputs and the failures, as in ${example}; ${COMMENT_HINT}`;
+  const parts = `write the witness, the inputs and the failures, as in ${example}`;
+  const format = `${parts}; ${COMMENT_HINT}`;
   // The hint corrects one step. Text before an "=" may be a label, which it removes.
   const { signAt, textAt, text } = term;
   const end = line.text.slice(textAt).search(/[~≈]|$/) + textAt;

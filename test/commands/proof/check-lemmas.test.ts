@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { ProofChecker } from '../../../src/kernel/proof/checker.js';
-import { readProof } from '../../../src/proof/lemmas/format/read.js';
-import type { ReadProof } from '../../../src/proof/lemmas/format/result.js';
+import type { ReadProof } from '../../../src/proof/lemmas/format/kernel-proof.js';
+import { readProof } from '../../../src/proof/lemmas/format/kernel-proof.js';
 import { sameview } from '../../app/cli/sameview.js';
 
 const generated = async (options: string) => (await sameview(`generate ${options}`)).stdout;

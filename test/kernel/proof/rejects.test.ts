@@ -23,7 +23,6 @@ const INVALID: Slips = {
   'format.syntax': [
     ['the first line is forgotten', '1:1', { 1: 'lemma' }],
     ['the model has a blank', '2:1', { 2: 'n= 4 f=2 rounds=2' }],
-    ['the lemma lacks its round', '3:17', { 3: 'lemma silence(p):' }],
     ['the parameters are not closed', '3:17', { 3: 'lemma silence(p from round k:' }],
     ['a lemma is called as a word of the language', '3:7', { 3: 'lemma silent(p) from round k:' }],
     ['a lemma does not say where it starts', '4:3', { 4: '  to: nobody fails' }],
@@ -58,6 +57,7 @@ const INVALID: Slips = {
   'model.rounds': [['there are too many rounds', '2:9', { 2: 'n=4 f=2 rounds=1001' }]],
   'proof.unknown-name': [
     ['a lemma is called by another name', '14:5', { 14: '    silense(p) from round 1' }],
+    ['the lemma lacks its round', '5:30', { 3: 'lemma silence(p):' }],
     ['a process has not been named', '9:15', { 9: '      silence(s) from round k+1' }],
     ['a number stands for a process', '9:15', { 9: '      silence(k) from round k+1' }],
     ['a process stands for a number', '9:29', { 9: '      silence(q) from round p+1' }],

@@ -72,9 +72,6 @@ test('following the fixes finishes most drafts with two slips, and never loops',
 
 const MISTAKES = [
   ['k = rounds', 'k = 1'],
-  ['undo mute(q)', 'restore q'],
-  ['other p, lowest first', 'process p'],
-  ['p proposes 1', 'flip the input of p'],
   ['mute(p) from round 1', 'mute(p) from round 2'],
   ['remove p->q', 'remvoe p->q'],
   ['else:', 'else'],
@@ -94,7 +91,6 @@ test.each([
   ['runs forwards', LEMMAS.replaceAll('k+1', 'k-1').replace('= rounds', '= 1')],
   ['indented like', LEMMAS.replace('  undo mute(q)', 'undo mute(q)')],
   ['missing after', LEMMAS.replace('    p proposes 1\n', '')],
-  ['reverses a lemma', LEMMAS.replace('undo mute(q)', 'restore q')],
 ])('the hint that says "%s" has the right fix, unless hints are few', async (words, draft) => {
   expect(await advice(draft)).toMatchObject({
     error: { hint: expect.stringContaining(words) },

@@ -44,7 +44,7 @@ async function expectKeptPromise(text: string, range: string): Promise<string | 
 }
 
 const PROMISE =
-  /(The proof is then complete|Every step then holds|This step then holds)(?: for n=(\d+)(?:, f=(\d+))?)?/;
+  /(The proof is then complete|(?:Every|This) step then holds)(?: for n=(\d+)(?:, f=(\d+))?)?/;
 
 const hasOneStep = (text: string, line: number) =>
   text.split('\n')[line - 1]!.match(/[~≈]/g)?.length === 1;

@@ -5,8 +5,8 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import type { Proof } from '../../../src/kernel/proof/proof.js';
 import type { ProofVerdict } from '../../../src/kernel/proof/verdict.js';
 import { checkingProof } from '../../../src/proof/lemmas/check.js';
-import { readProof } from '../../../src/proof/lemmas/format/read.js';
-import type { ReadProof } from '../../../src/proof/lemmas/format/result.js';
+import type { ReadProof } from '../../../src/proof/lemmas/format/kernel-proof.js';
+import { readProof } from '../../../src/proof/lemmas/format/kernel-proof.js';
 import { ResolveError, resolve } from '../../../src/proof/lemmas/resolve.js';
 import { textbookProof } from '../../../src/proof/lemmas/textbook.js';
 import { runToEnd } from '../../../src/support/work.js';
@@ -36,11 +36,11 @@ export async function shipped(): Promise<
 }
 
 export function check(proof: Proof<number>, model: Model, claim?: Claim): ProofVerdict {
-  return runToEnd(checkingProof(proof, model, claim));
+  return runToEnd(checkingProof(proof, model, claim)) as ProofVerdict;
 }
 
 /** With its names resolved, where they can be. */
 export function resolvedOf(proof: Proof<string>): Proof<number> | undefined {
   const resolved = resolve(proof);
-  return resolved instanceof ResolveError ? undefined : resolved;
+  return resolved instanceof ResolveError ? undefined : (resolved as Proof<number>);
 }

@@ -17,9 +17,8 @@ export class LemmaDraft {
     const headers = this.rows.filter(({ tokens }) => tokens[0]!.text === 'lemma');
     this.lemmas = namesAfter(headers, ['lemma']);
     this.rounds = namesAfter(headers, ['round']);
-    const bound = namesAfter(this.rows, ['let', 'other', 'each', 'process']);
-    const all = new Set([...namesAfter(headers, ['(', ',']), ...bound]);
-    this.processes = [...all].filter((name) => name !== 'process');
+    const bound = namesAfter(this.rows, ['let', 'other', 'each']);
+    this.processes = [...new Set([...namesAfter(headers, ['(', ',']), ...bound])];
   }
 
   rowAt(line: number): Line | undefined {

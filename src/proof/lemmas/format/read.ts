@@ -23,17 +23,11 @@ import {
 } from '../../../support/input/text-reader.js';
 import { firstOfLine, modelGrammar, modelOfLine } from '../../read/model-line.js';
 import { errorInLine, parse } from './parse.js';
-import { type ProofResult, type ProofSource, type ReadProof, resolved } from './result.js';
+import { type ParsedProof, type ParseResult, type ProofSource, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
 
 /** Maximum size of a proof, in bytes. */
 const MAX_BYTES = 1 << 20;
-
-/** Reads a proof, as text or JSON. */
-export async function readProof(chunks: TextSource): Promise<ProofResult> {
-  const draft = await readProofDraft(chunks);
-  return draft.kind === 'invalid' ? toInvalid(draft.diagnostic) : draft;
-}
 
 /** A text that is not a proof yet, with what is needed to try fixes on it. */
 export interface UnreadProof extends Invalid {
@@ -41,9 +35,9 @@ export interface UnreadProof extends Invalid {
   readonly model?: Model | undefined;
 }
 
-/** Like `readProof`, but it also keeps a text that has an error. */
-export async function readProofDraft(chunks: TextSource): Promise<ReadProof | UnreadProof> {
-  return read<ReadProof | UnreadProof>(
+/** Reads a proof, as text or JSON. It also keeps a text that has an error. */
+export async function readProofDraft(chunks: TextSource): Promise<ParsedProof | UnreadProof> {
+  return read<ParsedProof | UnreadProof>(
     await openWithoutConflict(chunks),
     async ({ isJson, reading }) =>
       isJson
@@ -56,11 +50,11 @@ export async function readProofDraft(chunks: TextSource): Promise<ReadProof | Un
 const MAX_DRAFT_BYTES = 50_000;
 
 /** Keeps the text, so that fixes can be tried on it. */
-function textReader(reading: Reading): Reader<ReadProof | UnreadProof> {
+function textReader(reading: Reading): Reader<ParsedProof | UnreadProof> {
   const grammar = new ProofGrammar(reading);
   const reader = new TextReader(grammar, MAX_BYTES, reading);
   const text = new GrowingBuffer();
-  let error: ProofResult | undefined;
+  let error: ParseResult | undefined;
   return {
     limit: MAX_BYTES,
     write(chunk) {
@@ -86,7 +80,7 @@ const FIXED: Readonly<Record<string, string | undefined>> = {
 };
 
 /** The text format for proofs: an optional model line, then the lemmas and the theorem. */
-class ProofGrammar implements TextGrammar<ProofResult> {
+class ProofGrammar implements TextGrammar<ParseResult> {
   readonly format = 'proof';
   readonly isProse = isProseAroundLemmas;
   readonly #lines: Line[] = [];
@@ -116,7 +110,7 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     return modelDiagnostic(this.statedModel, line.at);
   }
 
-  line(line: TextLine, normalize: Normalizer): ProofResult | undefined {
+  line(line: TextLine, normalize: Normalizer): ParseResult | undefined {
     if (line.indent > 0) this.#usesTabs ??= line.text[0] === '\t';
     let tokens = tokenize(line, this.#usesTabs);
     const plain = 'kind' in tokens ? normalize(line) : undefined;
@@ -127,7 +121,7 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     return hasEnoughErrors ? this.end({ line: line.number, column: 1 }) : undefined;
   }
 
-  end(end: Position): ProofResult {
+  end(end: Position): ParseResult {
     const parsed = parse(this.#lines, end);
     const [tokenError] = this.#tokenErrors;
     if (tokenError && !('kind' in parsed && byLine(parsed.diagnostic, tokenError) < 0))

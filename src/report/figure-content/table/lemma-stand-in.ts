@@ -71,7 +71,7 @@ export function lemmaStandIn(name: string, lines: readonly string[]): Execution 
   return crashes && { inputs: lines.map(() => 0), crashes: [...earlier, ...crashes] };
 }
 
-/** Returns the broadcasts that every diagram shows: p's in round k, and the next one in round k+1. */
+/** Returns the broadcasts that all diagrams show: p's in round k, and the next in round k+1. */
 export function lemmaSenders(lines: readonly string[], rounds: readonly string[]): Broadcast[] {
   const p = lines.indexOf('p');
   const next = lines.includes('q') ? lines.indexOf('q') : p;

@@ -1,4 +1,4 @@
-import { readProof } from '../../../../src/proof/lemmas/format/read.js';
+import { readProof } from '../../../../src/proof/lemmas/format/kernel-proof.js';
 import { byCode, found, type RejectionCase, testRejections } from '../../../refusals.js';
 
 /** A theorem with these lines. */
@@ -45,7 +45,7 @@ const AS_TEXT = byCode({
     ['a statement is a word of the language', theorem('witness p'), '3:3'],
     ['a statement begins with a number', theorem('1 proposes 1'), '3:3'],
     ['a number is used as a lemma', theorem('1(p) from round 1'), '3:3'],
-    ['a process does nothing known', theorem('p decides 1'), '3:5'],
+    ['a process does nothing known', theorem('p decides 1'), '3:3'],
     ['something is done', theorem('do something'), '3:6'],
     ['nothing is done twice', theorem('do nothing nothing'), '3:14'],
     ['the sender is missing', theorem('remove →q in round 1'), '3:10'],
@@ -59,12 +59,11 @@ const AS_TEXT = byCode({
     ['something else follows than a witness', theorem('p proposes 1, q'), '3:17'],
     ['a lemma to undo is missing', theorem('undo'), '3:7'],
     ['a lemma to undo has no processes', theorem('undo a from'), '3:10'],
-    ['a lemma is used without a round', theorem('a(p)'), '3:7'],
     ['a lemma gets two lists of numbers', theorem('a(p; 1; 2)'), '3:9'],
     ['a lemma gets no number behind ";"', theorem('a(p;) from round 1'), '3:7'],
     ['a loop does not say "each"', theorem('for other p'), '3:7'],
     ['a loop gives no name', theorem('for each other, lowest'), '3:17'],
-    ['a loop has no "of"', theorem('for each p, lowest first:'), '3:13'],
+    ['a loop has no "of"', theorem('for each p {q}:'), '3:14'],
     ['a loop has no process behind "of"', theorem('for each p of :'), '3:17'],
     ['a loop has an order that there is not', theorem('for each other p, any first:'), '3:21'],
     ['a loop does not say "first"', theorem('for each other p, lowest:'), '3:27'],
@@ -129,7 +128,7 @@ const AS_JSON: readonly RejectionCase<string>[] = [
   ],
   [
     'the round of a lemma is called as a word',
-    lemmaInJson('first', 'm'),
+    lemmaInJson('other', 'm'),
     'format.schema',
     '1:85 #/lemmas/0/round',
   ],

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ProofChecker } from '../../../../src/kernel/proof/checker.js';
 import type { Proof } from '../../../../src/kernel/proof/proof.js';
-import { readProof } from '../../../../src/proof/lemmas/format/read.js';
+import { readProof } from '../../../../src/proof/lemmas/format/kernel-proof.js';
 import { proofSchema } from '../../../../src/proof/lemmas/format/schema.js';
 import { writeProof, writeProofJson } from '../../../../src/proof/lemmas/format/write.js';
 import { textbookProof } from '../../../../src/proof/lemmas/textbook.js';

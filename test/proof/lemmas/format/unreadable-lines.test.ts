@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readProof } from '../../../../src/proof/lemmas/format/read.js';
+import { readProof } from '../../../../src/proof/lemmas/format/kernel-proof.js';
 import type { Diagnostic } from '../../../../src/support/input/diagnostic.js';
 import { everything, proofOf } from '../read.js';
 
@@ -17,7 +17,7 @@ async function unreadableLines(text: string): Promise<readonly (number | undefin
 }
 
 test('unreadable lines are listed in order, also if one has an unknown character', async () => {
-  const text = theorem('a(p)', 'p proposes 1', 'p @ q', 'flip p');
+  const text = theorem('a(p', 'p proposes 1', 'p @ q', 'flip p');
   expect(await unreadableLines(text)).toEqual([3, 5, 6]);
 });
 

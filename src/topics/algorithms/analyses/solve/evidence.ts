@@ -9,7 +9,7 @@ import type { Model } from '../../../../kernel/model/model.js';
 import { failuresName } from '../../../../model/failures/adversary.js';
 import type { NamedWindows } from '../../../../proof/byzantine/construction.js';
 import { checkingProof } from '../../../../proof/lemmas/check.js';
-import { readProof } from '../../../../proof/lemmas/format/read.js';
+import { readProof } from '../../../../proof/lemmas/format/kernel-proof.js';
 import { textbookProof } from '../../../../proof/lemmas/textbook.js';
 import { type Chain, stepsFrom } from '../../../../similarity/chain/chain.js';
 import type { DecisionTable } from '../../../../similarity/problem-search/search.js';
