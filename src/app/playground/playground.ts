@@ -14,9 +14,8 @@ import { menu, textButton, themeButton } from '../../explorer/browser/widgets/co
 import { commandsOf } from '../../scenario/command-line.js';
 import { newLine, substitutedLine } from './files/checking-line.js';
 import { restoreHandedOut } from './files/handed-out.js';
-import { fileList, joiningNews, placedFiles } from './files/joining-files.js';
+import { planJoin } from './files/joining-files.js';
 import { OutputKeeper } from './files/output-keeper.js';
-import { type FileMove, ownerQuestion } from './files/owner-question.js';
 import type { PlaygroundData } from './html.js';
 import { linkTo } from './link/link.js';
 import {
@@ -33,17 +32,14 @@ import {
   assignmentsIn,
   type DocumentVersion,
   type Example,
-  editedAmong,
   formatSession,
   isInLine,
   type LinkedSession,
   parseSession,
   type Session,
   typeIn,
-  withEdited,
-  withRenamed,
 } from './session.js';
-import { contentsOf } from './source/opened-files.js';
+import { contentsOf, type OpenedFiles } from './source/opened-files.js';
 import { SourcePanel } from './source/source-panel.js';
 import { EXAMPLES, TABS, type Tab, tabFor, tabForType } from './tabs.js';
 
@@ -64,6 +60,8 @@ export function openPlayground(python?: PythonSupport): void {
 
 /** The delay between the last keystroke and the run, in milliseconds. */
 const DELAY = { algorithm: 400, other: 150 };
+
+const NOT_OPENED = 'Nothing was opened yet, because this document has another version. ';
 
 /** The parts of a tab, of which a phone shows one at a time. */
 const PANES = ['Input', 'Settings', 'Result'] as const;
@@ -387,7 +385,7 @@ class Playground {
     if (typeof contents === 'string') return this.#source.editing.tell(contents);
     if (assignmentsIn(this.#session).length > 0) return this.#join(contents);
 
-    const opened = { line: '', files: placedFiles({ line: '', files: {} }, contents) };
+    const opened = { line: '', files: contents.files };
     for (const name of [...assignmentsIn(opened), ...Object.keys(opened.files)]) {
       const type = typeIn(opened, name);
       if (type === undefined) continue;
@@ -397,34 +395,19 @@ class Playground {
     this.#join(contents);
   }
 
-  /** Adds files to the current document after the `moves`, and asks first if a name is taken. */
-  #join(contents: Session['files'], moves: readonly FileMove[] = []): void {
-    const current = (): DocumentVersion =>
-      moves.reduce((version, [from, to]) => withRenamed(version, from, to), this.#session);
-    const session = current();
-    const files = placedFiles(session, contents);
-    const names = Object.keys(files);
-    const [first] = names;
+  /** Adds files to the current document, and asks first if they replace some of the user's. */
+  #join(opened: OpenedFiles): void {
+    const [first] = Object.keys(opened.files);
     if (first === undefined) return;
 
     const add = (): void => {
-      this.#change(withEdited(current(), files), joiningNews(session, names));
+      const { next, news } = planJoin(this.#session, opened);
+      this.#change(next, news);
       this.#source.select(first);
     };
-    const changed = names.filter((name) => String(files[name]) !== String(session.files[name]));
-    const edited = editedAmong(session, changed);
-    const whose = ownerQuestion(session, files, (owned, moved) => this.#join(owned, moved));
-    if (whose === undefined && edited.length === 0) {
-      add();
-      return;
-    }
-
-    this.#source.editing.tell([
-      whose ?? 'Nothing was opened yet, because this document has another version. ',
-      edited.length > 0
-        ? textButton(`Replace your version of ${fileList(edited)}`, add)
-        : undefined,
-    ]);
+    const { action } = planJoin(this.#session, opened);
+    if (action === undefined) add();
+    else this.#source.editing.tell([NOT_OPENED, textButton(action, add)]);
   }
 
   async #share(): Promise<void> {

@@ -57,6 +57,8 @@ export interface ProgramOutput extends VerdictSummary {
   readonly counterexample?: CounterexampleData | undefined;
   /** The files that the commands wrote, by their paths. */
   readonly written?: ReadonlyMap<string, Uint8Array>;
+  /** The written tables that lack rows or edits of those that they replace. */
+  readonly lossyTables?: readonly string[];
 }
 
 /** The fields of a refutation's JSON that the page shows. */

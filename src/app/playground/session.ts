@@ -15,6 +15,8 @@ export interface DocumentVersion extends MarkedSession {
   readonly ids?: Readonly<Record<string, string>>;
   /** The files that a command has written, and that the user has not edited since. */
   readonly generated?: readonly string[];
+  /** The files that a command has written, even if they were edited since. */
+  readonly written?: readonly string[];
   /** Set while the command's output is only added on request, as for a half-typed line. */
   readonly holdsOutput?: boolean;
   /** The files that the key and the grading of each downloaded worksheet need. */

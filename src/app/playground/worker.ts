@@ -55,6 +55,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
     python: input.python,
   });
   let printed = '';
+  const lossyTables: string[] = [];
   const host: HostWithoutStreams = {
     files,
     signal: new AbortController().signal,
@@ -64,6 +65,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       if (printed.length > 2 * MAX_PRINTED) printed = `…${printed.slice(-MAX_PRINTED)}`;
     },
     isPage: true,
+    askBeforeReplacing: (path) => void lossyTables.push(path),
     holdInterrupts: () => nothing,
     pageAssets: async () => {
       const { assets, script } = input;
@@ -90,6 +92,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       remarks: remarksOf(result),
       counterexample: command === 'refute' ? counterexampleOf(result) : undefined,
       written: files.written,
+      lossyTables,
     };
   } catch (error) {
     return { exit: EXIT.bug, stdout: '', stderr: `${String(error)}\n` };

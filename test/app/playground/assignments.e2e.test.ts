@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatSession, type Session } from '../../../src/app/playground/session.js';
@@ -181,23 +181,15 @@ test('if the browser stores nothing, the assignment has to be downloaded first',
   expect((await visit.saved('Download hw.html')).name).toBe('hw.html');
 });
 
-test('opened files join an assignment, are graded as suggested, and go into no link', async () => {
+test('an opened file joins an assignment under its name, and goes into no link', async () => {
   const visit = await follow(NO_FILES);
   await enter(visit, SHEET);
-  const [suggested] = /grade .*/.exec(await visit.text('.report'))!;
-  const assignment = write('hw.json', await editorText(visit));
-  const { stdout: answer } = await sameview(`worksheet ${assignment} --solution --format form`);
 
-  await openFiles(visit, { 'ada.txt': answer });
-  await visit.sees(`To grade the submissions, run: ${suggested}`);
   await openFiles(visit, { 'bob.chain': 'sameview/chain 1\n' });
-  await visit.sees('Added submissions/bob.chain');
-  await enter(visit, 'check submissions/bob.chain');
+  await visit.sees('Added bob.chain to this document. The command “grade” needs a folder');
+  await enter(visit, 'check bob.chain');
   await visit.click('Copy URL');
-  await visit.sees('No link was copied. The command reads submissions/bob.chain');
-
-  await enter(visit, suggested);
-  expect(await visit.text('.report')).toMatch(/ada +answer1 +right/);
+  await visit.sees('No link was copied. The command reads bob.chain');
 });
 
 async function openFolder(visit: Visit, path: string): Promise<void> {
@@ -208,17 +200,27 @@ async function openFolder(visit: Visit, path: string): Promise<void> {
 
 const HOMEWORK = 'worksheet --exercises missing -o hw.html';
 
-/** What an instructor needs to grade the worksheet on the screen. */
-async function homeworkIn(visit: Visit) {
-  const report = await visit.text('.report');
-  const [grade = ''] = /grade .*/.exec(report) ?? [];
-  const [name = ''] = /answer1\.\w+/.exec((await visit.saved('Download hw.html')).text) ?? [];
-  const assignment = write('hw.json', (await storedFiles(visit))['hw.assignment.json']!);
-  const key = await sameview(`worksheet ${assignment} --solution --format form`);
-  return { grade, name, right: key.stdout, wrong: key.stdout.replace(/^~p\d/m, '~p9') };
+const GRADE = 'grade hw.assignment.json class -o grades.csv';
+
+/** Puts the assignment on the screen into a folder, and returns how to write and grade a class. */
+async function courseIn(visit: Visit, course: string) {
+  const text = (await storedFiles(visit))['hw.assignment.json']!;
+  const assignment = write(`${course}/hw.assignment.json`, text);
+  const { stdout: right } = await sameview(`worksheet ${assignment} --solution --format form`);
+  const folder = join(dirname(assignment), 'class');
+  return {
+    right,
+    wrong: right.replace(/^~p\d/m, '~p9'),
+    folder,
+    submit: (path: string, answer: string) => write(`${course}/class/${path}`, answer),
+    inTerminal: async () => (await sameview(`grade ${assignment} ${folder} --format csv`)).stdout,
+  };
 }
 
-test('a class is graded from the opening screen, with a folder of submissions', async () => {
+/** Each student's name and total. */
+const totals = (table: string) => table.match(/\b(ada|bob|cem|dan|eve),[\d.]*/g);
+
+test('a class gets the grades of a terminal, also with a late student and scans', async () => {
   const visit = await chromium.visit(PAGE);
   await finished(visit);
   await enter(visit, HOMEWORK);
@@ -227,43 +229,50 @@ test('a class is graded from the opening screen, with a folder of submissions', 
   const report = await visit.text('.report');
   expect(report).toMatch(/Keep hw.assignment.json secret.*\n.* --solution -o key.html/);
 
-  const { grade, name, right, wrong } = await homeworkIn(visit);
-  write(`class/ada/${name}`, right);
-  write(`class/bob/${name}`, wrong);
-  await openFolder(visit, dirname(write('class/.DS_Store', '\0\0\0\x01Bud1\0')));
-  await visit.sees(`To grade the submissions, run: ${grade}`);
-  expect(await storedFiles(visit)).toHaveProperty([`submissions/class/bob/${name}`], wrong);
+  const { right, wrong, folder, submit, inTerminal } = await courseIn(visit, 'late');
+  submit('ada/answer1.chain', right);
+  submit('bob/answer1.chain', wrong);
+  submit('.DS_Store', '\0\0\0\x01Bud1\0');
+  await openFolder(visit, folder);
+  await visit.sees(`To grade it, run: ${GRADE}`);
+  await enter(visit, GRADE);
+  const first = await visit.saved('Download grades.csv');
+  expect(totals(first.text)).toEqual(['ada,1', 'bob,0']);
+  expect(totals(await inTerminal())).toEqual(['ada,1', 'bob,0']);
 
-  await enter(visit, grade);
-  const { text } = await visit.saved('Download grades.csv');
-  expect(text).toMatch(/ada,1,.*\n.*bob,0,/s);
+  const scan = `%PDF-1.7\n${'\0'.repeat(2_000_000)}`;
+  submit('cem/answer1.chain', right);
+  submit('dan/answer1.pdf', scan);
+  submit('eve/answer1.chain', wrong);
+  submit('eve/photo.png', '\0'.repeat(500_000));
+  await openFolder(visit, folder);
+  await visit.click('Replace the folder class');
+  await visit.sees('Graded 5 submissions');
+  const second = await visit.saved('Download grades.csv');
+  expect(totals(second.text)).toEqual(['ada,1', 'bob,0', 'cem,1', 'dan,', 'eve,0']);
+  expect(totals(second.text)).toEqual(totals(await inTerminal()));
+  expect(JSON.stringify(await storedFiles(visit)).length).toBeLessThan(10_000);
 });
 
-test('Open asks whose a file is if its name is taken, even by the same answer', async () => {
+test('a table loses a row only if the user agrees, and no copy is claimed', async () => {
   const visit = await follow(NO_FILES);
   await enter(visit, HOMEWORK);
-  const { grade, name, right, wrong } = await homeworkIn(visit);
-  await openFiles(visit, { [name]: right });
-  await visit.sees(`Added submissions/${name}`);
-  await openFiles(visit, { [name]: right });
-  await visit.page.getByLabel('Whose is the new one?').fill('bob');
-  await visit.page.getByLabel('Whose is the earlier one?').fill('ada');
-  await visit.click('Add submission');
-  await openFiles(visit, { [name]: wrong });
-  await visit.page.getByLabel('Whose is the new one?').fill('cem');
-  await visit.press('Enter');
+  const { right, wrong, folder, submit } = await courseIn(visit, 'dropout');
+  submit('ada/answer1.chain', right);
+  const dropout = dirname(submit('bob/answer1.chain', wrong));
+  await openFolder(visit, folder);
+  await visit.sees(GRADE);
+  await enter(visit, GRADE);
 
-  await enter(visit, grade);
-  const { text } = await visit.saved('Download grades.csv');
-  expect(text).toMatch(/ada,1,.*\n.*bob,1,.*\n.*cem,0,/s);
-});
+  rmSync(dropout, { recursive: true });
+  await openFolder(visit, folder);
+  await visit.click('Replace the folder class');
+  await visit.sees('Graded 1 submission');
+  expect((await storedFiles(visit))['grades.csv']).toContain('bob');
 
-test('with several assignments, the notice has the command for each', async () => {
-  const text = readFileSync('examples/starters/homework.json', 'utf8');
-  const visit = await follow({ line: 'view 01', files: { 'a.json': text, 'b.json': text } });
-  await openFiles(visit, { 'ada.txt': 'no' });
-  await visit.sees('Added submissions/ada.txt');
-  expect(await visit.text('.notice')).toMatch(/\ngrade a.json submissions .*\ngrade b.json /);
+  await visit.click('Replace grades.csv, and lose some of its rows or edits');
+  expect((await storedFiles(visit))['grades.csv']).not.toContain('bob');
+  expect(await visit.text('.report')).not.toContain('backed up');
 });
 
 test('--redraw replaces an exercise on Enter, and not again on a reload', async () => {

@@ -45,6 +45,6 @@ export function newLine(
   return lineOf([words]);
 }
 
-function argumentFor(name: string): string {
+export function argumentFor(name: string): string {
   return name.startsWith('-') ? `./${name}` : name;
 }

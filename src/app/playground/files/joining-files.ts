@@ -1,64 +1,80 @@
 import { lineOf } from '../../../scenario/command-line.js';
 import { list } from '../../../support/text/list.js';
-import { assignmentsIn, isInLine, type Session } from '../session.js';
-
-/** The folder that `worksheet` names in the `grade` command that it suggests. */
-export const SUBMISSIONS = 'submissions/';
+import {
+  assignmentsIn,
+  type DocumentVersion,
+  editedAmong,
+  isInLine,
+  type Session,
+  withEdited,
+} from '../session.js';
+import type { OpenedFiles } from '../source/opened-files.js';
+import { argumentFor } from './checking-line.js';
 
 /** A notice gives only the number of files if there are more than this. */
 const MAX_NAMED = 4;
 
-/**
- * Names the files that join a document. If there is an assignment, they are its submissions, except
- * for assignments, tables and the files that the document already knows by name.
- */
-export function placedFiles(session: Session, files: Session['files']): Session['files'] {
-  const assignments = assignmentsIn({ line: '', files });
-  if (assignments.length === 0 && assignmentsIn(session).length === 0) return files;
-
-  const isSubmission = (name: string): boolean =>
-    !name.startsWith(SUBMISSIONS) &&
-    !assignments.includes(name) &&
-    !/\.csv$/i.test(name) &&
-    !isInLine(session, name) &&
-    !Object.hasOwn(session.files, name);
-  const placed = Object.entries(files).map(([name, text]) => [
-    isSubmission(name) ? SUBMISSIONS + name : name,
-    text,
-  ]);
-  return Object.fromEntries(placed);
+/** What happens if opened files join a document. */
+export interface JoinPlan {
+  readonly next: DocumentVersion;
+  /** Says what has happened, and how to use the files. */
+  readonly news: string;
+  /** Set if the user has to agree first. It is the label of the button for that. */
+  readonly action: string | undefined;
 }
 
-/** Says what happens when the files `names` join a document, and how to use them. */
-export function joiningNews(session: Session, names: readonly string[]): string {
+export function planJoin(session: DocumentVersion, { files, folder }: OpenedFiles): JoinPlan {
+  return folder === undefined ? joinFiles(session, files) : joinFolder(session, files, folder);
+}
+
+function joinFiles(session: DocumentVersion, files: Session['files']): JoinPlan {
+  const names = Object.keys(files);
   const replaced = names.filter((name) => Object.hasOwn(session.files, name));
   const added = names.filter((name) => !replaced.includes(name));
-  return [
+  const advice =
+    assignmentsIn(session).length > 0
+      ? 'The command “grade” needs a folder, so choose Open folder for submissions.'
+      : 'To use a file whose format is not recognised, name it in the command line.';
+  const sentences = [
     replaced.length > 0 && `Replaced ${fileList(replaced)}.`,
     added.length > 0 && `Added ${fileList(added)} to this document.`,
-    added.length > 0 && adviceOn(session, added),
-  ]
-    .filter((sentence) => sentence)
-    .join(' ');
+    added.length > 0 && !added.some((name) => isInLine(session, name)) && advice,
+  ];
+
+  const changed = names.filter((name) => String(files[name]) !== String(session.files[name]));
+  const edited = editedAmong(session, changed);
+  return {
+    next: withEdited(session, files),
+    news: sentences.filter(Boolean).join(' '),
+    action: edited.length > 0 ? `Replace your version of ${fileList(edited)}` : undefined,
+  };
 }
 
-export function fileList(names: readonly string[]): string {
-  return names.length > MAX_NAMED ? `${names.length} files` : list(names);
-}
-
-function adviceOn(session: Session, added: readonly string[]): string | undefined {
-  const assignments = assignmentsIn(session);
-  if (assignments.length === 0) {
-    return added.some((name) => isInLine(session, name))
-      ? undefined
-      : 'To use a file whose format is not recognised, name it in the command line.';
-  }
-
-  if (!added.some((name) => name.startsWith(SUBMISSIONS))) return undefined;
-  const lines = assignments.map((name) =>
-    lineOf([['grade', name, 'submissions', '-o', 'grades.csv']]),
+/** A folder replaces the one of its name, apart from the files that commands have written there. */
+function joinFolder(session: DocumentVersion, files: Session['files'], folder: string): JoinPlan {
+  const isInFolder = (name: string): boolean => name.startsWith(`${folder}/`);
+  const isReplaced = Object.keys(session.files).some(isInFolder);
+  const written = [...(session.written ?? []), ...(session.generated ?? [])];
+  const kept = Object.entries(session.files).filter(
+    ([name]) => !isInFolder(name) || written.includes(name),
   );
-  return lines.length === 1
-    ? `To grade the submissions, run: ${lines[0]}`
-    : ['To grade the submissions, run the command for their assignment:', ...lines].join('\n');
+
+  const commands = assignmentsIn(session).map((name) =>
+    lineOf([['grade', name, argumentFor(folder), '-o', 'grades.csv']]),
+  );
+  const sentences = [
+    isReplaced ? `Replaced the folder ${folder}.` : `Added the folder ${folder} to this document.`,
+    commands.length === 1 && `To grade it, run: ${commands[0]}`,
+    commands.length > 1 &&
+      ['To grade it, run the command for its assignment:', ...commands].join('\n'),
+  ];
+  return {
+    next: withEdited({ ...session, files: Object.fromEntries(kept) }, files),
+    news: sentences.filter(Boolean).join(' '),
+    action: isReplaced ? `Replace the folder ${folder}` : undefined,
+  };
+}
+
+function fileList(names: readonly string[]): string {
+  return names.length > MAX_NAMED ? `${names.length} files` : list(names);
 }

@@ -57,7 +57,7 @@ export class OutputKeeper {
     const files = newFiles(session, run);
     if (files.length === 0) return;
 
-    const plan = planOutput(session, files, run.reads ?? []);
+    const plan = planOutput(session, files, run);
     // A change erases the steps to redo, so after Undo it waits for a request.
     const isHeld = session.holdsOutput || this.page.history().canRedo;
     // Each run of --redraw replaces the exercise again, which a reload or Open must not do.
@@ -99,6 +99,6 @@ function savedNews(before: DocumentVersion, files: readonly NamedText[]): string
   const saved = `Saved ${list(files.map(([name]) => name))} in this document.`;
   const added = { line: before.line, files: Object.fromEntries(files) };
   const isFirstAssignment = assignmentsIn(before).length === 0 && assignmentsIn(added).length > 0;
-  const advice = 'To add students’ submissions, choose Open or Open folder.';
+  const advice = 'To add students’ submissions, choose Open folder.';
   return isFirstAssignment ? `${saved} ${advice}` : saved;
 }

@@ -10,6 +10,8 @@ export interface FinishedRun {
   readonly written?: ReadonlyMap<string, Uint8Array>;
   /** The document's files that it has read. */
   readonly reads?: readonly string[];
+  /** The written tables that lack rows or edits of those that they replace. */
+  readonly lossyTables?: readonly string[];
 }
 
 /** Documents and diagrams, which no command reads, and the copies that Undo makes unnecessary. */
@@ -32,7 +34,7 @@ export function newFiles(session: DocumentVersion, run: FinishedRun): NamedText[
 export type OutputPlan =
   | { readonly kind: 'too-large'; readonly reason: string }
   | {
-      /** With `replace`, an edited file is overwritten, so the user has to agree first. */
+      /** With `replace`, some of the user's work is overwritten, so the user has to agree first. */
       readonly kind: 'add' | 'replace';
       /** Says what adding the files does, as a button's label. */
       readonly action: string;
@@ -41,12 +43,12 @@ export type OutputPlan =
 
 /**
  * Decides how written files join a session. They belong together, like a table and its record, so
- * all are added or none. `reads` are the files that the command line has read.
+ * all are added or none.
  */
 export function planOutput(
   session: DocumentVersion,
   files: readonly NamedText[],
-  reads: readonly string[],
+  { reads = [], lossyTables = [] }: FinishedRun,
 ): OutputPlan {
   const [tooLarge] = files.find(([, text]) => text.length > MAX_MEGABYTES * 1e6) ?? [];
   if (tooLarge !== undefined) {
@@ -57,17 +59,22 @@ export function planOutput(
   }
 
   const names = files.map(([name]) => name);
-  const { generated = [] } = session;
+  const { generated = [], written = [] } = session;
   const added: DocumentVersion = {
     ...session,
     files: { ...session.files, ...Object.fromEntries(files) },
     generated: [...new Set([...generated, ...names])],
+    written: [...new Set([...written, ...names])],
     holdsOutput: false,
   };
   const isFromSecrets =
     teachingCommandIn(session.line) !== undefined || reads.some((name) => isSecret(session, name));
   const next = isFromSecrets ? withSecrets(added, names) : added;
 
+  if (lossyTables.length > 0) {
+    const action = `Replace ${list(lossyTables)}, and lose some of its rows or edits`;
+    return { kind: 'replace', action, next };
+  }
   const edited = editedAmong(session, names);
   return edited.length > 0
     ? { kind: 'replace', action: `Replace your version of ${list(edited)}`, next }

@@ -1,21 +1,29 @@
 import { relative, resolve } from 'pathe';
+import { CommandError } from '../../../commands/framework/command-error.js';
 import type { Files } from '../../../commands/framework/host/files.js';
 import { MemoryFiles } from '../../../commands/framework/host/memory-files.js';
+import { diagnosticOf } from '../../../support/input/diagnostic.js';
 import { importedFiles } from '../../../topics/algorithms/imported-files.js';
+
+const NAME_ONLY = 'this file is too large or is not text, so the playground has only its name';
 
 /** In-memory files that report which of the original ones a command reads, once for each. */
 export class ObservedFiles extends MemoryFiles {
   /** The original files that have not been read, by their absolute paths. */
   readonly #unread: Map<string, Uint8Array>;
+  /** The files that the document stores as an empty list of bytes. */
+  readonly #namesOnly: ReadonlySet<string>;
 
   /** `onRead` gets a path relative to `directory`. */
   constructor(
-    files: Iterable<readonly [string, string | Uint8Array]>,
+    files: readonly (readonly [string, string | Uint8Array])[],
     directory: string,
     readonly onRead: (name: string) => void,
   ) {
     super(files, directory);
     this.#unread = new Map(this.contents);
+    const namesOnly = files.filter(([, it]) => typeof it !== 'string' && it.length === 0);
+    this.#namesOnly = new Set(namesOnly.map(([path]) => resolve(directory, path)));
   }
 
   /** Asking whether a file exists does not read it. */
@@ -24,8 +32,11 @@ export class ObservedFiles extends MemoryFiles {
     return bytes ? { kind: 'file', size: bytes.length } : super.status(path);
   }
 
-  override readWhole(path: string): Promise<Uint8Array> {
+  override async readWhole(path: string): Promise<Uint8Array> {
     this.#report(path);
+    if (this.#namesOnly.has(resolve(this.directory, path))) {
+      throw new CommandError(diagnosticOf('format.encoding', undefined, NAME_ONLY), path);
+    }
     return super.readWhole(path);
   }
 

@@ -25,7 +25,7 @@ test('only files that commands read are new, and only if their text has changed'
 const WRITTEN = [['a.chain', 'generated']] as const;
 
 function afterWriting(start: DocumentVersion, reads: readonly string[] = []): DocumentVersion {
-  const plan = planOutput(start, WRITTEN, reads);
+  const plan = planOutput(start, WRITTEN, { reads });
   if (plan.kind === 'too-large') throw new Error(plan.reason);
   return plan.next;
 }
@@ -35,16 +35,16 @@ test('a command replaces its own file, but asks about one that the user has edit
   const edited = withEdited(written, { 'a.chain': 'mine' });
   const question = { kind: 'replace', action: 'Replace your version of a.chain' };
 
-  expect(planOutput(written, WRITTEN, []).kind).toBe('add');
-  expect(planOutput({ ...edited, line: 'another' }, WRITTEN, [])).toMatchObject(question);
-  expect(planOutput(session('opened'), WRITTEN, [])).toMatchObject(question);
+  expect(planOutput(written, WRITTEN, {}).kind).toBe('add');
+  expect(planOutput({ ...edited, line: 'another' }, WRITTEN, {})).toMatchObject(question);
+  expect(planOutput(session('opened'), WRITTEN, {})).toMatchObject(question);
 
   const renamed = withRenamed(
     withoutFile(withEdited(written, { b: '' }), 'a.chain'),
     'b',
     'a.chain',
   );
-  expect(planOutput(renamed, WRITTEN, [])).toMatchObject(question);
+  expect(planOutput(renamed, WRITTEN, {})).toMatchObject(question);
 });
 
 test('a file is secret if worksheet has written it, or if it was made from a secret file', () => {
@@ -58,5 +58,5 @@ test('a file is secret if worksheet has written it, or if it was made from a sec
 });
 
 test('a file that is too large for the editor is not added', () => {
-  expect(planOutput(session(''), [['b.chain', 'x'.repeat(1_000_001)]], []).kind).toBe('too-large');
+  expect(planOutput(session(''), [['b.chain', 'x'.repeat(1_000_001)]], {}).kind).toBe('too-large');
 });

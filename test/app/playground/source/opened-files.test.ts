@@ -8,7 +8,7 @@ test.each([
   ['UTF-8 with a byte order mark and CRLF', Buffer.from('\ufeff# é\r\nx = 1\r\n')],
   ['UTF-16', Buffer.from('\ufeff# é\r\nx = 1\r\n', 'utf16le')],
 ])('opens a file that was saved as %s', async (_name, bytes) => {
-  expect(await opened(bytes)).toEqual({ 'a.py': '# é\nx = 1\n' });
+  expect(await opened(bytes)).toEqual({ files: { 'a.py': '# é\nx = 1\n' } });
 });
 
 test('says why a file that is too large, or not valid text, cannot be opened', async () => {

@@ -8,7 +8,7 @@ import {
 } from '../../../../commands/framework/host/files.js';
 import { isHidden } from '../../../../commands/framework/input/walk.js';
 import { GrowingBuffer } from '../../../../support/input/bytes.js';
-import { type Invalid, invalid } from '../../../../support/input/diagnostic.js';
+import { type Invalid, invalid, toInvalid } from '../../../../support/input/diagnostic.js';
 import { grouped } from '../../../../support/text/count.js';
 import { teachingCode } from '../../codes.js';
 import type { SubmittedBytes, SubmittedFile } from '../../submissions/submission.js';
@@ -87,7 +87,7 @@ async function bytesOf(files: Files, path: string): Promise<SubmittedBytes> {
     const { size } = await files.status(path);
     return tooLarge(size) ?? { kind: 'bytes', bytes: await files.readWhole(path) };
   } catch (error) {
-    return readFailure(error);
+    return error instanceof CommandError ? toInvalid(error.diagnostic) : readFailure(error);
   }
 }
 
