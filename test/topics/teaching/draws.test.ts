@@ -6,8 +6,9 @@ import { chooseDraws } from '../../../src/topics/teaching/class/choose-draws.js'
 import { drawnExercise } from '../../../src/topics/teaching/class/draws.js';
 import { variantsOf } from '../../../src/topics/teaching/class/variants.js';
 import { typedTaskList } from '../../../src/topics/teaching/commands/task-sources.js';
+import { shownSolutionNote } from '../../../src/topics/teaching/commands/worksheet/giveaway-note.js';
 import { EXERCISE_NAMES } from '../../../src/topics/teaching/exercise-types.js';
-import { giveaways } from '../../../src/topics/teaching/giveaways.js';
+import { giveaways, shownSolutions } from '../../../src/topics/teaching/giveaways.js';
 import type { GeneratedTask, TaskList } from '../../../src/topics/teaching/tasks/task-list.js';
 import { exerciseKeys, type Worksheet, worksheet } from '../../../src/topics/teaching/worksheet.js';
 import { draws, slowLaw } from '../../law.js';
@@ -47,6 +48,16 @@ slowLaw([fc.nat()], { numRuns: draws(320) })(
     }
   },
 );
+
+test('new draws keep a default worksheet from showing a solution', () => {
+  const exercises = ['witness', 'missing', 'mistake', 'next'] as const;
+  const options = { exercises: exercises.map((exercise) => ({ exercise })), edition: 4 };
+  const seeded = [1, 2, 3, 4, 5, 6].map((seed) => sheetsOf(typedTaskList({ ...options, seed }), 1));
+  const drawn = seeded.flatMap((sheets) => runToEnd(chooseDraws(sheets, () => 'check')).sheets);
+
+  expect(shownSolutionNote(seeded.flat())).toMatch(/^Exercise \d shows the solution of exercise/);
+  expect(drawn.flatMap((sheet) => shownSolutions(sheet.exercises))).toEqual([]);
+});
 
 test('an easy worksheet keeps a trivial exercise', () => {
   const options = { exercises: [{ exercise: 'view' }], edition: 4, difficulty: 'easy' } as const;

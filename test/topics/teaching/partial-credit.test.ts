@@ -280,3 +280,10 @@ test('rounding never gives a wrong answer all points', () => {
     }),
   );
 });
+
+test('a proof that ends a link early is scored by its worksheet’s validity', async () => {
+  const { stdout: early } = await sameview('generate -n 3 -f 1 --count 15');
+  const line = 'grade 7 in --edition 4 --exercises proof:n=3 --points 15 --partial';
+  const { points } = await graded({ 'in/ada/answer1.chain': early }, line);
+  expect(points).toEqual({ ada: [14] });
+});

@@ -56,7 +56,9 @@ describe('--redraw', () => {
       'worksheet ./hw.assignment.json --redraw 2 --format form -o ./hw.txt',
     );
     expect(exit).toBe(0);
-    expect(stderr).toMatch(/warning: .* had another exercise 2\..* use .*hw.assignment.json.bak/);
+    expect(stderr).toMatch(
+      /warning: .* had another exercise 2 \(\w+\)\..* use .*hw.assignment.json.bak/,
+    );
 
     const after = await exercisesIn('hw.assignment.json');
     const areEqual = after.map((own, i) => own.map((text, k) => text === before[i]![k]));
