@@ -98,7 +98,7 @@ test('without --trust, --update writes no figure, and the hint has the whole com
 });
 
 test('one update redraws a proof and what is drawn from it, and keeps copies', async () => {
-  const { cwd, run, read, write } = project();
+  const { run, read, write } = project();
   const statements = 'α_j^i ~ α_{j+1}^i\nα_{n-1}^i ~ β_{n-1}^i\nβ_j^i ~ β_{j+1}^i\n';
   write('short.chain', `n=3 f=1\n${statements}`);
   const lines = ['expand short.chain -o p.chain', DRAW, 'draw p.chain -o fig.tex', 'check p.chain'];
@@ -112,10 +112,8 @@ test('one update redraws a proof and what is drawn from it, and keeps copies', a
 
   write('short.chain', `n=4 f=1\n${statements}`);
   expect(await run('scenarios --update --trust')).toEqual(outcome(0, 'updated: 4 of 5'));
-  const copies = join(cwd, '.sameview-backups/1');
-  expect(readdirSync(copies).map((file) => readFileSync(join(copies, file), 'utf8'))).toEqual(
-    before,
-  );
+  // The figure may be a key, so its copy is in a private folder of its own.
+  expect(['2/fig.tex', '1/p.chain'].map((it) => read(`.sameview-backups/${it}`))).toEqual(before);
 
   const { exit, text } = await run('scenarios');
   expect([exit, text.includes('backups'), read('p.chain').includes('n=4')]).toEqual([
@@ -159,6 +157,15 @@ posixTest('an update does not follow a link out of the working folder', async ()
   symlinkSync(join(outside.cwd, 'p.chain'), join(cwd, 'fig.svg'));
   expect(await run('scenarios checks --update --trust')).toEqual(outcome(1, 'fig.svg differs'));
   expect(outside.read('p.chain')).toBe(PROOF);
+});
+
+posixTest('an update does not create the missing target of a link outside either', async () => {
+  const outside = project();
+  const { cwd, run, record } = project();
+  await record(DRAW);
+  symlinkSync(join(outside.cwd, 'new.svg'), join(cwd, 'fig.svg'));
+  await run('scenarios checks --update --trust');
+  expect(() => outside.read('new.svg')).toThrow('ENOENT');
 });
 
 test('two scenarios that write one figure differently end, and fail', async () => {

@@ -39,7 +39,15 @@ export function contextOf(host: CommandHost, argv: readonly string[] = []): Prog
     const { Backups } = await import('../../commands/framework/output/backups.js');
     return new Backups(filesForCopies(host));
   });
-  const printer = { host, sources, unbreakable: argv, startedAt: Date.now(), allCodes, backups };
+  const printer = {
+    host,
+    sources,
+    unbreakable: argv,
+    startedAt: Date.now(),
+    allCodes,
+    backups,
+    copiedDocuments: [],
+  };
   const readings: ProgramContext['readings'][number][] = [];
   let optionRules = new OptionRules([]);
 

@@ -67,7 +67,9 @@ async function storedSheets(visit: Visit): Promise<readonly string[]> {
   const texts = Object.values(await storedFiles(visit));
   for (const text of texts.filter((it) => !sheets.has(it))) {
     const path = write(`${sheets.size}/hw.assignment.json`, text);
-    sheets.set(text, (await sameview(`worksheet ${path} --format html`)).stdout);
+    const sheet = join(dirname(path), 'hw.html');
+    await sameview(`worksheet ${path} -o ${sheet}`);
+    sheets.set(text, readFileSync(sheet, 'utf8'));
   }
   return texts.map((text) => sheets.get(text)!);
 }

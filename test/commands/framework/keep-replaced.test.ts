@@ -10,9 +10,13 @@ import {
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Sink } from '../../../src/commands/framework/host/files.js';
 import { MemoryFiles } from '../../../src/commands/framework/host/memory-files.js';
 import { Backups } from '../../../src/commands/framework/output/backups.js';
-import { writeKeepingCopy } from '../../../src/commands/framework/output/keep-replaced.js';
+import {
+  keepIfEdited,
+  writeKeepingCopy,
+} from '../../../src/commands/framework/output/keep-replaced.js';
 import { sameview } from '../../app/cli/sameview.js';
 import { emptyFolder, writerIn } from '../../folder.js';
 import { posixTest } from '../../law.js';
@@ -58,7 +62,7 @@ test.each([
   expect(read(path)).toMatch(/[^\n]\n% sameview checksum: [\da-f]{16}\n$/);
   write('a.tex', read(path).replaceAll('\n', '\r\n'));
 
-  expect((await sameview(`${SHEET} -o ${path}`)).exit).toBe(0);
+  expect((await sameview(`${SHEET} --format latex -o ${path}`)).exit).toBe(0);
   expect(existsSync(hidden)).toBe(false);
 });
 
@@ -146,10 +150,74 @@ test('there is a copy exactly if the chunks differ from the previous contents', 
   const text = fc.string({ unit: fc.constantFrom('a', 'α'), maxLength: 3 });
   const property = fc.asyncProperty(text, fc.array(text, { maxLength: 3 }), async (old, chunks) => {
     const files = new MemoryFiles([['mine.chain', old]]);
-    const copy = await writeKeepingCopy(files, new Backups(files), 'mine.chain', async (sink) => {
+    const produce = async (sink: Sink) => {
       for (const chunk of chunks) await sink.write(chunk);
-    });
+    };
+    const keep = () => keepIfEdited(new Backups(files), 'mine.chain', false);
+    const copy = await writeKeepingCopy({ files }, 'mine.chain', produce, keep);
     expect(copy !== undefined).toBe(chunks.join('') !== old);
   });
   await fc.assert(property, { seed: 1, numRuns: 300 });
+});
+
+test.each(['hw.md', 'hw.html'])('%s is copied only after an edit', async (name) => {
+  const path = join(folder, name);
+  await sameview(`${SHEET} -o ${path}`);
+  expect((await sameview(`${SHEET} -n 5 -o ${path}`)).stderr).not.toContain('previous');
+
+  const edited = write(name, `Due on Friday\n${read(path)}`);
+  const before = read(edited);
+  expect((await sameview(`${SHEET} -o ${path}`)).stderr).toContain('is a key');
+  expect(read(join(hidden, '1', name))).toBe(before);
+});
+
+test('a Markdown worksheet is copied with its figures, even if only one was edited', async () => {
+  const path = join(folder, 'my hw.md');
+  const line = `${SHEET} -o '${path}'`;
+  await sameview(line);
+  const figure = `${read(join(folder, 'my hw-1.svg'))}<!-- mine -->`;
+  write('my hw-1.svg', figure);
+
+  await sameview(line);
+  expect(read(join(hidden, '1', 'my hw-1.svg'))).toBe(figure);
+  expect(read(join(hidden, '1', 'my hw.md'))).toBe(read(path));
+});
+
+posixTest('the copies of many worksheets are private, and get one note', async () => {
+  const line = `${SHEET} --variants 3 --format html --split ${folder}`;
+  await sameview(line);
+  for (const name of readdirSync(folder)) {
+    write(name, MINE);
+  }
+
+  const { stderr } = await sameview(line);
+  expect(stderr.match(/keys?\b/g)).toEqual(['keys']);
+  expect(readdirSync(join(hidden, '1'))).toHaveLength(3);
+  expect(statSync(join(hidden, '1')).mode & 0o777).toBe(0o700);
+});
+
+test('an edited .tex file is copied at any size', async () => {
+  const large = MINE.repeat(100_000);
+  await sameview(`draw -n 3 -f 1 -o ${write('a.tex', large)}`);
+  expect(read(join(hidden, '1', 'a.tex'))).toHaveLength(large.length);
+});
+
+test.each([1, 2])('an article does not replace an exam with %i variants unasked', async (count) => {
+  const line = `${SHEET} --variants ${count} -o ${join(folder, 'q.tex')}`;
+  await sameview(`${line} --format exam`);
+
+  const refused = await sameview(line);
+  expect(refused).toMatchObject({ exit: 2, stderr: expect.stringContaining('--format exam') });
+  expect((await sameview(`${line} --format latex`)).exit).toBe(0);
+});
+
+posixTest('a link to a missing file is written through, and a loop is refused', async () => {
+  const link = join(folder, 'link.svg');
+  symlinkSync('target.svg', link);
+  await sameview(`draw -n 3 -f 1 -o ${link}`);
+  expect(read(join(folder, 'target.svg'))).toContain('<svg');
+
+  const loop = join(folder, 'loop.svg');
+  symlinkSync('loop.svg', loop);
+  expect((await sameview(`draw -n 3 -f 1 -o ${loop}`)).stderr).toContain('form a loop');
 });

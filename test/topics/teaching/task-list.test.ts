@@ -205,7 +205,7 @@ describe('a rerun', () => {
     // Whether an exercise needs another draw depends on the random seed.
     const { parts } = JSON.parse(text(FILE), (key, value) => (key === 'draws' ? undefined : value));
     expect(parts).toEqual([{ exercise: 'next', points: 1, text: 'Look.' }, SILENCE]);
-    expect(stderr).toMatch(/other values for --exercises\..*\.bak/s);
+    expect(stderr).toMatch(/other values for --exercises\..*\.old-1\./s);
   });
 });
 

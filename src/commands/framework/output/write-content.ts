@@ -4,12 +4,11 @@ import type { AsyncWork } from '../../../support/work.js';
 import { type Sink, unwritable } from '../host/files.js';
 import type { CommandHost } from '../host/host.js';
 import { perform } from '../host/perform.js';
-import type { Backups } from './backups.js';
 import { writeKeepingCopy } from './keep-replaced.js';
 
 /**
  * Writes content to a file, or to standard output for `-`.
- * @param backups where a file with other contents is copied before it is replaced
+ * @param keep copies a file with other contents before it is replaced
  * @returns the path of that copy, if there is one
  * @throws CommandError if it cannot be written, or is known not to fit on the disk
  */
@@ -17,15 +16,15 @@ export async function writeOutput(
   host: CommandHost,
   path: string,
   content: Content | Uint8Array,
-  backups?: Backups,
+  keep?: () => Promise<string | undefined>,
 ): Promise<string | undefined> {
   if (isChunked(content) && content.size) {
     await assertFits(host, path, content.size);
   }
 
   const produce = (sink: Sink): Promise<void> => writeContent(host, sink, content);
-  if (backups) {
-    return writeKeepingCopy(host.files, backups, path, produce);
+  if (keep) {
+    return writeKeepingCopy(host, path, produce, keep);
   }
   await (path === '-' ? produce(host.stdout) : host.files.write(path, produce));
   return undefined;

@@ -4,8 +4,8 @@ import { backUp } from '../../../../src/topics/teaching/commands/backup.js';
 
 test('a missing table needs no backup, but a bug is not taken for a missing table', async () => {
   const files = new MemoryFiles([]);
-  expect(await backUp(files, 'grades.csv')).toBeUndefined();
+  expect(await backUp(files, 'grades.csv', 'copy.csv')).toBeUndefined();
 
   vi.spyOn(files, 'status').mockRejectedValue(new TypeError('a bug'));
-  await expect(backUp(files, 'grades.csv')).rejects.toThrow('a bug');
+  await expect(backUp(files, 'grades.csv', 'copy.csv')).rejects.toThrow('a bug');
 });

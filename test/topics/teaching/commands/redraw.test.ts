@@ -57,13 +57,13 @@ describe('--redraw', () => {
     );
     expect(exit).toBe(0);
     expect(stderr).toMatch(
-      /warning: .* had another exercise 2 \(\w+\)\..* use .*hw.assignment.json.bak/,
+      /warning: .* had another exercise 2 \(\w+\)\..* use .*hw.old-1.assignment.json/,
     );
 
     const after = await exercisesIn('hw.assignment.json');
     const areEqual = after.map((own, i) => own.map((text, k) => text === before[i]![k]));
     expect(areEqual).toEqual(Array.from({ length: 4 }, () => [true, false, true]));
-    expect(await exercisesIn('hw.assignment.json.bak')).toEqual(before);
+    expect(await exercisesIn('hw.old-1.assignment.json')).toEqual(before);
     expect(read('hw.txt')).toBe((await run('worksheet ./hw.assignment.json --format form')).stdout);
   });
 
@@ -76,7 +76,7 @@ describe('--redraw', () => {
     );
 
     expect((await run('grade ./hw.assignment.json ./ada --single')).exit).toBe(0);
-    expect((await run('grade ./hw.assignment.json.bak ./ada --single')).exit).toBe(1);
+    expect((await run('grade ./hw.old-1.assignment.json ./ada --single')).exit).toBe(1);
     await run('grade ./hw.assignment.json ./ada --points 3');
     expect(JSON.parse(read('hw.assignment.json')).parts[0]).toMatchObject({
       points: 3,
@@ -184,7 +184,7 @@ describe('the format exam', () => {
     ['', 'other.tex'],
     ['', 'www/q.tex'],
     [' --format latex', 'q.tex'],
-    [' --solution', 'q.tex'],
+    [' --solution', 'key.tex'],
   ])('does not apply with "%s" to %s', async (options, output) => {
     write('www/index.html', '');
     await run('worksheet --exercises witness --format exam -o ./q.tex');

@@ -1,6 +1,5 @@
 import { basename, dirname, extname, join } from 'node:path';
 import type { Reply } from '../../../../commands/framework/declare/declaration.js';
-import type { Files } from '../../../../commands/framework/host/files.js';
 import { render } from '../../../../draw/output/render.js';
 import { characterNotes } from '../../../../draw/output/tex-notes.js';
 import { itemAt } from '../../../../support/collections/item-at.js';
@@ -37,22 +36,19 @@ const WRITERS = {
     sheets.map((it) => wholeForm(it, style)).join('\n'),
 };
 
-/** Renders worksheets as one document. Markdown diagrams are written to disk immediately. */
-export async function documentOf(
-  files: Files,
+/** Renders worksheets as one document. */
+export function documentOf(
   sheets: readonly Worksheet[],
   style: SheetStyle,
   form: { readonly format: SheetFormat; readonly output: string },
-): Promise<Reply> {
+): Reply {
   const { format, output } = form;
   if (format === 'pdf') return { outcome: 'holds', form, page: html(sheets, style) };
   if (format !== 'markdown')
     return { outcome: 'holds', form, document: WRITERS[format](sheets, style) };
 
-  // The Markdown refers to its figures, so they are written before the caller writes it.
   const { text, pictures } = markdownFiles(sheets, style, output);
-  for (const [path, svg] of pictures) await files.write(path, (sink) => sink.write(svg));
-  return { outcome: 'holds', form, document: text };
+  return { outcome: 'holds', form, document: text, figureFiles: pictures };
 }
 
 /** Notes on the characters that LaTeX documents could not keep, once for all documents. */

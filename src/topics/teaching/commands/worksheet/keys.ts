@@ -3,12 +3,13 @@
  * They are told apart by their titles, which works for files that were moved or made long ago.
  */
 
-import { dirname, extname, join } from 'node:path';
+import { basename, dirname, extname, join } from 'node:path';
 import { usageError } from '../../../../commands/framework/command-error.js';
 import { type Files, ignoreSystemError } from '../../../../commands/framework/host/files.js';
 import { bytesAt } from '../../../../commands/framework/output/regular-files.js';
+import { readableText } from '../../../../support/input/bytes.js';
 import { fileNames, foldCase, type Student } from '../../class/student.js';
-import { KEY_TITLE } from '../../print/key-title.js';
+import { KEY_TITLE, SECRET_NOTICE } from '../../print/key-title.js';
 import { EXTENSIONS } from './document.js';
 import type { PrintRequest } from './request.js';
 
@@ -33,6 +34,21 @@ export async function assertKeysApart(
   }
   if (split !== undefined) await assertNoSheetIn(files, split, students);
   if (output !== '-') await assertNoSheetIn(files, dirname(output), students);
+}
+
+/** @throws CommandError if `output` has exam questions, or one of its numbered variants does */
+export async function assertNoExamAt(files: Files, output: string): Promise<void> {
+  for (const name of await documentsIn(files, dirname(output))) {
+    const path = join(dirname(output), name);
+    const isOutput = [name, name.replace(/-\d+(?=\.tex$)/, '')].includes(basename(output));
+    const bytes = isOutput ? await bytesAt(files, path) : undefined;
+    if (bytes && readableText(bytes).includes(SECRET_NOTICE)) {
+      throw usageError(
+        `${path} has questions for the exam class`,
+        'add --format exam to write them again, or --format latex for a whole document',
+      );
+    }
+  }
 }
 
 async function assertNoKeyIn(files: Files, folder: string): Promise<void> {
