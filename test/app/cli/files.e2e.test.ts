@@ -1,10 +1,11 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, linkSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { expect, test, vi } from 'vitest';
 import { emptyFolder, PROGRAM } from '../../folder.js';
+import { posixTest } from '../../law.js';
 import { WAIT } from '../../wait.js';
 import { sameview } from './sameview.js';
 
@@ -76,3 +77,23 @@ test.each(['SIGHUP', 'SIGTERM', 'SIGINT'] as const)(
     expect(readdirSync(folder)).toEqual([]);
   },
 );
+
+posixTest('where chmod fails, a replaced file and its private copy still get their modes', () => {
+  const share = `import fs from 'node:fs'; import { syncBuiltinESMExports } from 'node:module';
+    const refusal = Object.assign(new Error('chmod'), { code: 'EPERM', syscall: 'chmod' });
+    fs.promises.chmod = () => Promise.reject(refusal);
+    syncBuiltinESMExports();`;
+  writeFileSync(at('share.mjs'), share);
+  writeFileSync(at('a.tex'), 'mine', { mode: 0o600 });
+
+  const line = ['--import', at('share.mjs'), PROGRAM, ...'draw -n 3 -f 1 -o a.tex'.split(' ')];
+  expect(spawnSync(process.execPath, line, { cwd: folder }).status).toBe(0);
+  const modes = ['a.tex', '.sameview-backups/1'].map((name) => statSync(at(name)).mode & 0o777);
+  expect(modes).toEqual([0o600, 0o700]);
+});
+
+posixTest('if there are too few open files for its threads, check suggests one job', () => {
+  const line = ['-c', 'ulimit -n 48; exec "$@" check -n 7 -f 5 --jobs 32', 'sh'];
+  const { status, stderr } = spawnSync('sh', [...line, process.execPath, PROGRAM]);
+  expect([status, String(stderr)]).toEqual([3, expect.stringContaining('use --jobs 1')]);
+});
