@@ -21,6 +21,10 @@ test.each([
   'checkpoint saved=0',
   'ERROR checkpoint 2',
   'checkpointer=on',
+  'checkpoint_saved',
+  'checkpoint 2/5 done',
+  'checkpoint saved?',
+  '3 checkpoint',
 ])('"%s" is asked about, unless the user gives a pattern', async (text) => {
   const stdin = logEndingWith(text);
   const { exit, stderr } = await sameview('recover - --log --crash shop', { stdin });
@@ -34,7 +38,7 @@ test.each([
   expect(stdout).toMatch(/bank +its current state.*discarded:.*shop\.1/s);
 });
 
-test.each(['Checkpointed', '[INFO] took a checkpoint #3', 'checkpoint_written to disk.'])(
+test.each(['Checkpointed', '[INFO] took a checkpoint #3', 'checkpoint: written to disk.'])(
   '"%s" is a checkpoint',
   async (text) => {
     const stdin = logEndingWith(text);

@@ -3,7 +3,7 @@ import type { ParserSuggestion } from '../result.js';
 import { sampledEvents } from './choose-layout.js';
 import { isClockOf, parseClock } from './clock.js';
 import { CLOCKS, TIME } from './known-layouts.js';
-import { type Layout, matchesIn, type RawEvent, type Span } from './layout.js';
+import { type Layout, matchesIn, type RawEvent, type Span, textWithLevel } from './layout.js';
 
 /** Maximum number of words before the host that all lines share. */
 const MAX_SHARED_WORDS = 3;
@@ -52,7 +52,8 @@ function* eventsIn(pattern: RegExp, logText: string, span: Span): Generator<RawE
     if (found === undefined) continue;
     started.add(host);
     const { 0: clock, index } = found;
-    const text = `${rest.slice(0, index).trim()} ${rest.slice(index + clock.length).trim()}`.trim();
+    const words = `${rest.slice(0, index).trim()} ${rest.slice(index + clock.length).trim()}`;
+    const text = textWithLevel({ host, clock, text: words.trim() }, line.slice(0, -rest.length));
     const end = start + line.length;
     if (text !== '') yield { host, clock, text, start, end, clockStart: end - rest.length + index };
   }

@@ -118,8 +118,9 @@ test.each([
   JSON.stringify(OBJECTS, null, 2),
   OBJECTS.map((it) => JSON.stringify(it, null, '\t')).join('\n'),
 ])('JSON events may be in an array or span several lines (%#)', async (log) => {
-  expect(await told(log, {})).toContain(RUN);
-  expect(await told(log, {})).not.toContain('ignored');
+  const answer = await told(log, { checkpoint: /checkpoint/ });
+  expect(answer).toContain(RUN);
+  expect(answer).not.toContain('ignored');
 });
 
 test('interleaved container logs are parsed, and errors keep their positions', async () => {
@@ -129,7 +130,8 @@ test('interleaved container logs are parsed, and errors keep their positions', a
 });
 
 test('text before a "|" is not stripped as a prefix if the log parses with it', async () => {
-  expect(await told('checkpoint | a {"a":1}\nstop | a {"a":2}', {})).toContain('p0 a: [] .');
+  const log = 'checkpoint | a {"a":1}\nstop | a {"a":2}';
+  expect(await told(log, { checkpoint: /checkpoint/ })).toContain('p0 a: [] .');
 });
 
 const SPACES = [...'\u00a0\u1680\u2000\u2003\u2006\u200a\u202f\u205f\u3000', ' \u200b', '\u2060 '];

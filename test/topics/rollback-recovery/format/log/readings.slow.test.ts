@@ -149,6 +149,7 @@ const LOGS: readonly (readonly [what: string, log: string, options?: LogOptions]
       '{"host":"b","clock":{"a":2},"msg":"x"}',
       '{"pid":7,"clock":"a:1, 7:1","name":"checkpoint 2"}',
     ].join('\n'),
+    { checkpoint: /checkpoint/ },
   ],
   [
     'a JSON object per line, with clocks without names',

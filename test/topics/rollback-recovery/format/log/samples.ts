@@ -117,6 +117,7 @@ export const SAMPLES: readonly Sample[] = [
     name: 'Erlang',
     layout: 'clock, host and text on one line',
     checkpoints: '"{checkpoint written to disk}"',
+    options: { checkpoint: /checkpoint/ },
     log: told(
       (it) => `log: [${clock(it, (name, count) => `{${name},${count}}`)}] ${it.host} {${it.text}}`,
     ),
