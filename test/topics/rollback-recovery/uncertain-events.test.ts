@@ -114,7 +114,7 @@ test.each([
 test.each([
   ['a send in its millisecond', 'PRODUCER', 10_000, 2000, '[] m1!', true],
   ['a send in the millisecond before', 'PRODUCER', 9000, 2000, 'm1! []', false],
-  ['a send with a precise time', 'PRODUCER', 10_001, 2000, 'm1! []', false],
+  ['a send with a precise time', 'PRODUCER', 9999, 2000, 'm1! []', false],
   ['a send at the same precise time', 'PRODUCER', 10_400, 2000, '[] m1!', true],
   ['a reply less than a millisecond later', 'CLIENT', 8000, 2900, 'm1! m2? []', true],
   ['a call and its reply', 'CLIENT', 10_000, 900, 'm1! m2?', true],
@@ -129,6 +129,26 @@ test.each([
   );
   expect(answer).toContain(`p0 shop: ${run}\n`);
   expect(answer.includes('the order that rolls back further')).toBe(says);
+});
+
+test.each([
+  ['a send', { kind: 'PRODUCER' }, '[] m1!', true],
+  ['a call and its reply', { kind: 'CLIENT' }, 'm1! m2?', true],
+  ['its own call', { kind: 'CLIENT', parentId: '1' }, '. m1! m2? []', false],
+  ['a call from its child span', { kind: 'CLIENT', parentId: '4' }, '. m1! m2? []', false],
+])('a checkpoint span is safely placed if it overlaps %s', async (_, call, run, isNoted) => {
+  const at = (serviceName: string) => ({ traceId: 'a', localEndpoint: { serviceName } });
+  const child = { ...at('shop'), id: '4', parentId: '1', timestamp: 11, duration: 1 };
+  const answer = await told(
+    JSON.stringify([
+      { ...at('shop'), id: '1', name: 'checkpoint', timestamp: 10, duration: 90 },
+      { ...at('shop'), id: '2', ...call, timestamp: 20, duration: 10 },
+      { ...at('bank'), id: '3', parentId: '2', kind: 'SERVER', timestamp: 1, duration: 1 },
+      ...('parentId' in call ? [child] : []),
+    ]),
+  );
+  expect(answer).toContain(`p0 shop: ${run}\n`);
+  expect(answer.includes('the order that rolls back further')).toBe(isNoted);
 });
 
 const OVERTAKEN = [
