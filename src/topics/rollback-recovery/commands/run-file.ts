@@ -127,7 +127,10 @@ function withParserHint(
     const above = `if each text is above its clock, use ${option(parsers.above)}`;
     return { ...fault, hint: `${above}; if it is below, use ${option(parsers.below)}` };
   }
-  if (suggestion === undefined) return fault;
+  if (suggestion === undefined) {
+    const hint = 'correct the clock, or describe the event format with --parser';
+    return fault.code === 'log.clock' ? { ...fault, hint: fault.hint ?? hint } : fault;
+  }
   const parser = option(suggestion.pattern);
   const advice = `if the first event's host is ${quote(suggestion.host)}, use ${parser}`;
   const isReplaced = fault.hint === undefined || HELP[fault.code]?.parser !== undefined;

@@ -4,9 +4,9 @@ import { recoveryCode } from '../../codes.js';
 import { bareName } from '../process-name.js';
 import type { ParserAdvice, ReadRun, RunResult } from '../result.js';
 import { matchingLayouts, sampledEvents, sampleOf } from './choose-layout.js';
-import { parseClock } from './clock.js';
+import { isClockOf, parseClock } from './clock.js';
 import { type Entries, type Entry, entriesOf, withRepeatedClocks } from './entries.js';
-import { firstWordLayout, suggestParser } from './first-word.js';
+import { firstWordLayout, loggerPrefixIn, suggestParser } from './first-word.js';
 import { sidesOf } from './known-layouts.js';
 import { type Layout, positionIn, type RawEvent, type Span } from './layout.js';
 
@@ -56,7 +56,12 @@ export function chooseReading(
   const [chosen, ...others] = ordered.length > 0 ? ordered : known;
   if (chosen === undefined) {
     const error = attempts.find((it) => it.kind === 'invalid')!;
-    const isLayoutInDoubt = hasRival || LAYOUT_ERRORS.has(error.diagnostic.code);
+    const fitsNoEvent = !layouts
+      .flatMap(eventsIn)
+      .some(({ clock, host }) => isClockOf(clock, host));
+    const hasLoggerPrefix = loggerPrefixIn(sample) !== undefined;
+    const isLayoutInDoubt =
+      hasRival || fitsNoEvent || hasLoggerPrefix || LAYOUT_ERRORS.has(error.diagnostic.code);
     return isLayoutInDoubt ? withSuggestion(error) : error;
   }
   const sides = sidesOf(chosen.layout);

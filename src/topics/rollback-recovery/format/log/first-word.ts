@@ -73,11 +73,28 @@ function clocksIn(line: string, withZeros = false): readonly RegExpExecArray[] {
 /** A name such as `2`, `P2` or `node-2`, but not a message such as `m2`. */
 const NUMBERED_HOST = /^(?!m(?:sg)?\d)(?:\p{L}+[-_]?)?\d+$/iu;
 
+/** The default prefixes of Python (`INFO:root:`) and Logback (`12:00:00 [main] INFO App - `). */
+const LOGGER_PREFIXES: readonly string[] = [
+  String.raw`[A-Z]+:[\w.]+:`,
+  String.raw`[\d:.]+ \[[^\]\n]*\] [A-Z]+ +\S+ -+ `,
+];
+
+/** The pattern for a logger's default prefix, if a line of the text starts with one. */
+export function loggerPrefixIn(text: string): string | undefined {
+  return LOGGER_PREFIXES.find((prefix) => new RegExp(`^${prefix}`, 'm').test(text));
+}
+
 /** An event pattern that fits the first line with a clock, and takes its likeliest word as host. */
 export function suggestParser(sample: string): ParserSuggestion | undefined {
-  const line = sample.split('\n').find((it) => clocksIn(it).length > 0);
-  if (line === undefined) return undefined;
-  const { 0: clock, index } = clocksIn(line).at(-1)!;
+  const written = sample.split('\n').find((it) => clocksIn(it).length > 0) ?? '';
+  const prefix = loggerPrefixIn(written) ?? '';
+  const line = written.replace(new RegExp(`^${prefix}`), '');
+  const lastClock = clocksIn(line).at(-1);
+  if (lastClock === undefined) {
+    return undefined;
+  }
+
+  const { 0: clock, index } = lastClock;
   const parsed = parseClock(clock);
   const isHostLike = (word: string): boolean =>
     parsed instanceof Map ? parsed.has(bareName(word)) : NUMBERED_HOST.test(bareName(word));
@@ -94,6 +111,6 @@ export function suggestParser(sample: string): ParserSuggestion | undefined {
   const hostPattern = String.raw`(?=${indent}${before}(?<host>\S+))`;
   return {
     host: bareName(host[0]),
-    pattern: `^${hostPattern}(?=.*(?<clock>${clockPattern}))(?<event>.*)`,
+    pattern: `^${prefix}${hostPattern}(?=.*(?<clock>${clockPattern}))(?<event>.*)`,
   };
 }
