@@ -94,14 +94,34 @@ describe('replacing a recording', () => {
     expect((await repository.run(forced)).exit).toBe(0);
   });
 
-  test('a late student may be wrong, but the model answer may not lose points', async () => {
+  test("only a class's first wrong student is a loss, and so is a lower mark", async () => {
     const repository = await course('marks');
     expect(repository.scenario('2026/checks/marks').fixtures).toEqual(['class']);
     repository.write('2026/class/alan/proof.chain', WRONG);
+    expect(await repository.run('scenarios --update')).toMatchObject(LOSS);
+    expect((await repository.run('scenarios --update --no-strict')).exit).toBe(0);
+    repository.write('2026/class/bea/proof.chain', WRONG);
     expect((await repository.run('scenarios --update')).exit).toBe(0);
 
     repository.write('2026/class/model/proof.chain', WRONG);
     expect(await repository.run('scenarios --update')).toMatchObject(LOSS);
+  });
+
+  test('a recording without maxima passes, and an update adds and then guards them', async () => {
+    const repository = await course('marks');
+    const recorded = repository.scenario('2026/checks/marks');
+    const earlier = structuredClone(recorded);
+    delete earlier.expect.result.maxima;
+    repository.write('2026/checks/marks/scenario.json', earlier);
+    expect((await repository.run('scenarios')).exit).toBe(0);
+
+    expect((await repository.run('scenarios --update')).exit).toBe(0);
+    expect(repository.scenario('2026/checks/marks').expect.result.maxima).toEqual({ proof: 4 });
+
+    repository.write('2026/hw.json', { ...HOMEWORK, parts: [{ ...PROOF_TASK, points: 8 }] });
+    expect(await repository.run('scenarios --update')).toMatchObject(LOSS);
+    expect(await repository.record('2026/checks/marks', COMMANDS.marks)).toMatchObject(LOSS);
+    expect(repository.scenario('2026/checks/marks')).toEqual(recorded);
   });
 });
 

@@ -60,11 +60,33 @@ test.each([
   ['check a', {}, REJECTED, true],
   ['check a', { exit: 1 }, REJECTED, false],
   ['similar a b', {}, REJECTED, true],
-  ['grade a b', { result: { points: {} } }, REJECTED, false],
+  ['grade a b', { result: { points: {} } }, REJECTED, true],
 ])('an update of "%s" from %j to %j loses a proof: %s', (run, before, facts, isLost) => {
   const update = { exit: facts === REJECTED ? 1 : 0, result: facts };
   expect(codesOf(run, before, { result: resultOf({ facts }), update })).toEqual(
     isLost ? ['scenario.lost-proof'] : [],
+  );
+});
+
+const POINTS = { points: { ada: { a: 2 } } };
+const EARLIER_MARKS = { ...POINTS, maximum: 4 };
+const MARKS = { ...EARLIER_MARKS, maxima: { a: 4 } };
+
+test.each([
+  [MARKS, { a: 8 }, true],
+  [MARKS, { a: 2 }, true],
+  [MARKS, { a: 4, b: 4 }, false],
+  [{ ...POINTS, maximum: 8, maxima: { a: 4, b: 4 } }, { a: 6, b: 2 }, true],
+  [EARLIER_MARKS, { a: 4 }, false],
+  [EARLIER_MARKS, { a: 8 }, true],
+  [EARLIER_MARKS, { a: 4, b: 4 }, false],
+  [POINTS, { a: 4 }, false],
+])('an update from %j to the maxima %j needs --no-strict: %s', (before, maxima, isRefused) => {
+  const maximum = Object.values(maxima).reduce((a, b) => a + b);
+  const update = { exit: 1, result: { ...POINTS, maximum, maxima } };
+  const outcome = { result: resultOf({ exit: 1 }), update };
+  expect(codesOf('grade a b', { exit: 1, result: before }, outcome)).toEqual(
+    isRefused ? ['scenario.lost-proof'] : [],
   );
 });
 

@@ -5,14 +5,22 @@ interface ReportedStudent {
   readonly submissions: readonly { readonly part: string; readonly points: number | null }[];
 }
 
-/** The maximum points, and the points of each student for each part. An open grade is null. */
+interface ReportedSummary {
+  readonly parts: readonly { readonly part: string; readonly of: number }[];
+}
+
+/**
+ * The maximum points in all and for each part, and the points of each student for each part. An
+ * open grade is null.
+ */
 export const GRADE_RESULT: ResultOf = (answer) => {
-  const { points: maximum, students } = reportOf(answer)!;
+  const { points: maximum, students, summary } = reportOf(answer)!;
   const points = (students as readonly ReportedStudent[]).map(
     ({ name, submissions }) =>
       [name, byName(submissions.map((it) => [it.part, it.points]))] as const,
   );
-  return { maximum, points: byName(points) };
+  const maxima = (summary as ReportedSummary).parts.map(({ part, of }) => [part, of] as const);
+  return { maximum, maxima: byName(maxima), points: byName(points) };
 };
 
 /** Two students may have the same name, so a repeated one gets a number. */
