@@ -89,6 +89,7 @@ test('without --trust, --update writes no figure, and the hint has the whole com
   expect(text.split('\n').slice(1, -2)).toEqual([
     '      fig.svg differs from what the command writes now',
     '      the result has changed in "model" and "executions"',
+    '      if a file was edited by hand, keep a copy, because redrawing replaces it',
     `      to redraw fig.svg, run: sameview ${DRAW}`,
     expect.stringMatching(/run: sameview scenarios checks --timeout 99 --update --trust$/),
   ]);
@@ -106,9 +107,10 @@ test('one update redraws a proof and what is drawn from it, and keeps copies', a
     await run(line);
     await run(`new scenario checks/${lines.length - index} -- ${line}`);
   }
-  const before = ['fig.tex', 'p.chain'].map((file) => `${read(file)}% edited\n`);
-  write('fig.tex', before[0]!);
-  write('p.chain', before[1]!);
+  const before = ['fig.svg', 'fig.tex', 'p.chain'].map((file) => {
+    write(file, `${read(file)}% edited\n`);
+    return read(file);
+  });
 
   write('short.chain', `n=4 f=1\n${statements}`);
   expect(await run('scenarios --update --trust')).toEqual(outcome(0, 'updated: 4 of 5'));

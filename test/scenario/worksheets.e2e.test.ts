@@ -75,15 +75,48 @@ test('a worksheet with a seed is compared, apart from a folder that Git ignores'
   expect([listed(), (await run('scenarios checks')).exit]).toEqual([['q.html'], 0]);
 });
 
-test('an update changes neither the assignment nor a roster', async () => {
+test('an update does not redraw a worksheet that would change the assignment', async () => {
   const { cwd, read, write, run, record } = course();
   await run(`${NEW} --variants 2 -o q.html`);
   const assignment = read(ASSIGNMENT);
   write('class.csv', 'name\nAda\nBob\n');
   await record(`worksheet ${ASSIGNMENT} --roster class.csv -o class.html`);
   write('class.html', 'old');
-  expect(await run('scenarios checks --update --trust')).toEqual(outcome(0, 'was redrawn'));
+  expect(await run('scenarios checks --update --trust')).toEqual(outcome(1, 'does not redraw'));
+  expect(read('class.html')).toBe('old');
   expect([read(ASSIGNMENT), existsSync(join(cwd, 'q-roster.csv'))]).toEqual([assignment, false]);
+});
+
+test.each([
+  ['an assignment file', `worksheet ${ASSIGNMENT}`],
+  ['a seed', `${NEW} --seed 7 --edition 4`],
+])('with %s, a late student gets a worksheet only with a saved variant', async (_, start) => {
+  const { read, write, run, record } = course();
+  const update = () => run('scenarios checks --update --trust');
+  const line = `${start} --roster class.csv -o q.html`;
+  write('class.csv', 'name\nAda\nBob\n');
+  if (start.includes(ASSIGNMENT)) {
+    await run(`${NEW} --roster class.csv -o q.html`);
+  }
+  await run(line);
+  await record(line);
+
+  // Neither other line ends nor another order of the rows is a change.
+  const [header, ...rows] = read('q-roster.csv').trim().split(/\r?\n/);
+  write('q-roster.csv', [header, ...rows.reverse()].join('\n'));
+  write('q.html', 'old');
+  expect(await update()).toEqual(outcome(0, 'q.html was redrawn'));
+
+  write('class.csv', 'name\nAda\nBob\nZoe\n');
+  expect((await run('scenarios checks')).text).not.toContain('--update');
+  const refused = await update();
+  expect(refused).toEqual(outcome(1, 'would also change the assignment or the saved roster'));
+  expect(read('q.html')).not.toContain('Zoe');
+
+  const [, command = ''] = /, run: sameview (.*)/.exec(refused.text) ?? [];
+  await run(command);
+  expect(read('q-roster.csv')).toContain('Zoe');
+  expect((await update()).exit).toBe(0);
 });
 
 test('a scenario cannot use --redraw', async () => {
