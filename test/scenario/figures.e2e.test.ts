@@ -193,6 +193,22 @@ test('a figure that is not listed is compared once it exists, unless Git ignores
   expect((await run('scenarios checks')).exit).toBe(0);
 });
 
+test('an update says that Git ignores a figure, whether or not it is listed', async () => {
+  const { cwd, run, write, record, listed } = await projectWithFigure();
+  const update = () => run('scenarios checks --update');
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  write('.gitignore', '*.svg\n');
+  expect(await update()).toEqual(outcome(0, 'Git ignores fig.svg, so this scenario fails in a'));
+  expect(listed()).toEqual(['fig.svg']);
+
+  await record(DRAW);
+  expect(await update()).toEqual(outcome(0, 'Git ignores fig.svg, which no replay compares'));
+  expect((await run('scenarios checks')).text).not.toContain('Git ignores');
+
+  execFileSync('git', ['add', '--force', 'fig.svg'], { cwd });
+  expect((await update()).text).not.toContain('Git ignores');
+});
+
 test('each reporter shows how to redraw a deleted figure, without --update', async () => {
   const { cwd, run } = await projectWithFigure();
   rmSync(join(cwd, 'fig.svg'));

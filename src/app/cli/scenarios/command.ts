@@ -25,6 +25,7 @@ import { bundledScenarios } from './bundled.js';
 import { type ReplayDisplay, showEachResult, showProgressLine } from './display.js';
 import { findFiles } from './find.js';
 import { assertNotNested } from './guard.js';
+import { ignoredFigureNotes } from './ignored-figures.js';
 import { updateAndSave } from './save.js';
 import { withWorkers } from './worker/pool.js';
 
@@ -177,6 +178,9 @@ async function scenarios(
     ? showEachResult(plan, context, stdout, { isByGroup: operands.length === 0 })
     : showProgressLine(plan, context));
   const replayed = await replayPlan(io, context, plan, options, display).finally(display.end);
+  if (options.update) {
+    await context.note(replayed.map(ignoredFigureNotes).join(''));
+  }
 
   const { argv, shell = 'posix' } = context;
   const finished = { plan, replayed, options, codes: await allCodes(), argv, shell };
