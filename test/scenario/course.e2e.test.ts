@@ -1,4 +1,4 @@
-import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -27,6 +27,8 @@ const courseFiles = () => ({
   '2026/hw.json': HOMEWORK,
   '2026/class/model/proof.chain': RIGHT,
   '2026/exam.json': EXAM,
+  '2026/quiz.json': EXAM,
+  '2026/students.csv': 'name\nAda\nBob\n',
 });
 
 const COMMANDS = {
@@ -34,6 +36,7 @@ const COMMANDS = {
   marks: 'grade 2026/hw.json 2026/class',
   figure: 'draw 2026/figure.chain --link 1 -o 2026/link.svg',
   exam: 'worksheet 2026/exam.json --format exam -o 2026/exam.tex',
+  quiz: 'worksheet 2026/quiz.json --roster 2026/students.csv -o 2026/quiz.html',
 };
 
 /** Makes a course folder in which these commands have been run and recorded. */
@@ -177,6 +180,36 @@ async function followHint(repository: Repository, year: string): Promise<undefin
   }
 }
 
+/** Makes a change that an update must refuse to record, and then records it on purpose. */
+async function changeMarks(
+  repository: Repository,
+  year: string,
+  change: () => void,
+): Promise<undefined> {
+  const folder = `${year}/checks/marks`;
+  const recorded = repository.scenario(folder);
+  change();
+  expect(await repository.run(`scenarios ./${folder} --update --trust`)).toMatchObject(LOSS);
+  expect(repository.scenario(folder)).toEqual(recorded);
+  expect((await repository.run(`scenarios ./${folder} --update --no-strict`)).exit).toBe(0);
+}
+
+/** Returns the step that edits an output by hand, which the next update must keep in a copy. */
+function editByHand(file: string): Step {
+  return async (repository, year) => {
+    const edited = `${repository.read(`${year}/${file}`)}<!-- edited -->\n`;
+    repository.write(`${year}/${file}`, edited);
+    await followHint(repository, year);
+
+    expect(repository.read(`${year}/${file}`)).not.toBe(edited);
+    const backups = `${year}/.sameview-backups`;
+    const copies = readdirSync(join(repository.cwd, backups), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith(file))
+      .map((path) => repository.read(`${backups}/${path}`));
+    expect(copies).toContain(edited);
+  };
+}
+
 const STEPS: Record<string, Step> = {
   'follow the first hint': followHint,
   'rename a proof': (repository, year) => {
@@ -189,8 +222,29 @@ const STEPS: Record<string, Step> = {
     return next;
   },
   'add a student': (repository, year) => {
-    const name = existsSync(join(repository.cwd, year, 'class/alan')) ? 'bea' : 'alan';
-    repository.write(`${year}/class/${name}/proof.chain`, WRONG);
+    const add = (name: string) => repository.write(`${year}/class/${name}/proof.chain`, WRONG);
+    if (!repository.has(`${year}/class/alan`)) {
+      return changeMarks(repository, year, () => add('alan'));
+    }
+    add('bea');
+    return undefined;
+  },
+  'change the points': (repository, year) =>
+    changeMarks(repository, year, () => {
+      repository.edit(`${year}/hw.json`, (text) => text.replace(/"points":\s*/, '$&1'));
+    }),
+  'edit the worksheet': editByHand('quiz.html'),
+  'edit the figure': editByHand('link.svg'),
+  'add a student to the roster': async (repository, year) => {
+    const name = `Zoe ${repository.read(`${year}/students.csv`).length}`;
+    repository.edit(`${year}/students.csv`, (text) => `${text}${name}\n`);
+    const { text } = await repository.run(`scenarios ./${year}/checks/quiz --update --trust`);
+    expect(repository.read(`${year}/quiz.html`)).not.toContain(name);
+
+    expect(text).toContain(`run: (cd ${year} && sameview worksheet quiz.json`);
+    await repository.run(COMMANDS.quiz.replaceAll('2026', year));
+    expect(repository.read(`${year}/quiz.html`)).toContain(name);
+    expect(repository.read(`${year}/quiz-roster.csv`)).toContain(name);
   },
   'change the assignment': (repository, year) => {
     repository.edit(`${year}/exam.json`, (text) => text.replace(/"seed":\s*/, '$&1'));
@@ -204,12 +258,14 @@ const TARGETS = {
   'exam.tex': (text: string) => `${text}% edited\n`,
 };
 
+// The first run takes every step, because a few random runs would miss most of them.
 law([fc.array(fc.constantFrom(...Object.keys(STEPS)), { minLength: 1, maxLength: 4 })], {
-  numRuns: draws(16),
+  numRuns: 1 + draws(16),
+  examples: [[Object.keys(STEPS)]],
 })(
   'after any upkeep, breaking a proof, the model answer, a figure or the exam fails the run',
   async (steps) => {
-    const repository = await course('proofs', 'marks', 'figure', 'exam');
+    const repository = await course('proofs', 'marks', 'figure', 'exam', 'quiz');
     let year = '2026';
     for (const step of [...steps, 'follow the first hint']) {
       year = (await STEPS[step]!(repository, year)) ?? year;
