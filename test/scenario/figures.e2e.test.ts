@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
-  readdirSync,
   readFileSync,
   realpathSync,
   renameSync,
@@ -114,8 +113,9 @@ test('one update redraws a proof and what is drawn from it, and keeps copies', a
 
   write('short.chain', `n=4 f=1\n${statements}`);
   expect(await run('scenarios --update --trust')).toEqual(outcome(0, 'updated: 4 of 5'));
-  // The figure may be a key, so its copy is in a private folder of its own.
-  expect(['2/fig.tex', '1/p.chain'].map((it) => read(`.sameview-backups/${it}`))).toEqual(before);
+  // A .tex file may be a key, so its copy is in a private folder of its own.
+  const copies = ['2/fig.svg', '1/fig.tex', '2/p.chain'];
+  expect(copies.map((copy) => read(`.sameview-backups/${copy}`))).toEqual(before);
 
   const { exit, text } = await run('scenarios');
   expect([exit, text.includes('backups'), read('p.chain').includes('n=4')]).toEqual([
