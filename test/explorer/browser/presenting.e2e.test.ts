@@ -119,16 +119,26 @@ test.each(['who-knows', 'process'])('the presented view %s shrinks to fit', asyn
   await expect.poll(() => hiddenHeight(visit)).toBe(0);
 });
 
-test.each(['b', '.'])('%s blanks a presented proof until the next step', async (key) => {
+const isBlank = (visit: Visit) =>
+  visit.page.evaluate(() =>
+    [...document.body.querySelectorAll('main, .glossary')].every(
+      (part) => !part.checkVisibility({ opacityProperty: true }),
+    ),
+  );
+
+test.each(['b', '.'])('after %s, any key or click only brings the picture back', async (key) => {
   const visit = await chromium.explore('-n 4 -f 2 #stop=3&present');
-  const isVisible = () => visit.page.locator('main').isVisible();
-  for (const end of [key, 'PageDown', 'ArrowLeft', 'Escape']) {
+  const next = await visit.page.getByRole('button', { name: 'Next' }).boundingBox();
+  const before = await visit.text('.bar');
+
+  for (const end of [key, ' ', 'PageDown', 'ArrowLeft', 'Escape', 'click']) {
     await visit.press(key);
-    expect(await isVisible()).toBe(false);
-    await visit.press(end);
-    expect(await isVisible()).toBe(true);
+    expect(await isBlank(visit)).toBe(true);
+    await (end === 'click' ? visit.page.mouse.click(next!.x + 5, next!.y + 5) : visit.press(end));
+    expect(await isBlank(visit)).toBe(false);
+    expect(await visit.text('.bar'), end).toBe(before);
   }
-  expect(await visit.text('.place')).toBe('3 of 12');
+  expect(await visit.count('body[data-presented]')).toBe(1);
 });
 
 test('PageDown shows the rest of a stop that cannot fit, before it leaves', async () => {
@@ -145,14 +155,16 @@ test('PageDown shows the rest of a stop that cannot fit, before it leaves', asyn
 });
 
 test.each(['PageDown', 'PageUp'])(
-  '%s closes the glossary, and ends a blank screen',
+  'a blank screen hides the glossary, which %s closes only once it is visible again',
   async (key) => {
     const address = await chromium.write('explore -n 4 -f 2');
     const visit = await chromium.visit(`${address}#lesson=witness&present`);
     const shown = () =>
       Promise.all(['.glossary', '.sentence'].map((part) => visit.page.locator(part).isVisible()));
-    await visit.press('b', 'g');
-    expect(await shown()).toEqual([true, false]);
+    await visit.press('g', 'b');
+    expect(await isBlank(visit)).toBe(true);
+    await visit.press(key);
+    expect(await shown()).toEqual([true, true]);
 
     await visit.press(key);
     expect(await shown()).toEqual([false, true]);

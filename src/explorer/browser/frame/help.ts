@@ -17,7 +17,7 @@ const CHAIN_KEYS: readonly KeyRow[] = [
   ['w', 'show the witness’s view'],
   ['v', 'switch between the executions and one process’s view'],
   ['p', 'presentation mode, in which PageDown and PageUp follow the tour'],
-  ['b .', 'when presenting, blank the screen until the next step'],
+  ['b .', 'when presenting, blank the screen until the next key or click'],
 ];
 
 const RUN_KEYS: readonly KeyRow[] = [
@@ -35,7 +35,7 @@ const LESSON_KEYS: readonly KeyRow[] = [
   ['PageUp', 'take back one PageDown (also ← when presenting)'],
   ['s u r', 'show a move, undo, restart the scene'],
   ['p', 'presentation mode, in which moves are not saved'],
-  ['b', 'blank the screen until the next step'],
+  ['b', 'blank the screen until the next key or click'],
 ];
 
 const ON_EVERY_PAGE: readonly KeyRow[] = [

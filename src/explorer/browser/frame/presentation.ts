@@ -4,6 +4,7 @@ import { isBrowserShortcut, listenTo } from '../keys.js';
 import { closeGlossary } from '../views/glossary-panel.js';
 import { button } from '../widgets/controls.js';
 import type { AddressBar } from './address-bar.js';
+import { blankScreen, endBlankScreenOnInput } from './blank-screen.js';
 
 /** A mode of the page that can be presented. */
 export interface Presentable {
@@ -25,6 +26,7 @@ export class Presentation {
   #isLeavingFullScreen = false;
 
   constructor(readonly addressBar: AddressBar) {
+    endBlankScreenOnInput();
     listenTo(document.body, { p: this.toggle });
     // The capture phase comes first, so no focused control can take these keys.
     window.addEventListener('keydown', (event) => this.#onKey(event), { capture: true });
@@ -104,14 +106,12 @@ export class Presentation {
   }
 }
 
-/** Remote controls send `b` or `.` to blank the screen, which lasts until the next step. */
+/** Remote controls send `b` or `.` to blank the screen. */
 function blankOnKey(event: KeyboardEvent): void {
-  if (/^(?:Arrow|Page|Home|End)/.test(event.key)) document.body.classList.remove('blank');
-
   const isTyped = event.target instanceof HTMLInputElement && event.target.type === 'text';
   if (isTyped || !['b', '.'].includes(event.key)) return;
   event.preventDefault();
-  document.body.classList.toggle('blank');
+  blankScreen();
 }
 
 function ignoreRefusal(): void {}
