@@ -16,6 +16,8 @@ export interface ShownStep {
   readonly level: ProofLevel;
   readonly before: NumberedStep;
   readonly after: NumberedStep;
+  /** Whether the two are meant to be a link, and are not the ends of a ≈. */
+  readonly isLink: boolean;
   readonly comparison: Comparison;
   readonly reason: LinkReason;
   /** Why the checker rejects this link, or a link within this ≈. */
@@ -38,23 +40,31 @@ export interface ShownStep {
 /** What sets a level apart from those that the author wrote and the checker accepts. */
 export type LevelStatus = 'invalid' | 'gap' | 'has gaps';
 
+interface StepOptions {
+  readonly names: Names;
+  readonly hasExtraRound: boolean;
+  /** The executions to compare in place of the level's ends. */
+  readonly pair?: readonly [NumberedStep, NumberedStep] | undefined;
+}
+
 export function shownStep(
   subject: ChainSubject,
   level: ProofLevel,
-  { names, hasExtraRound }: { readonly names: Names; readonly hasExtraRound: boolean },
+  { names, hasExtraRound, pair }: StepOptions,
 ): ShownStep {
-  const [before, after] = endsOf(level);
+  const [before, after] = pair ?? endsOf(level);
+  const isLink = pair ? after.witness !== undefined : level.links === 1n;
   const comparison = hasExtraRound
     ? compareLonger(level)
     : compare(level.chain.model, before.execution, after.execution);
   const tipping = level.isLink ? refutedIn(subject)?.tipping : undefined;
   const fault = faultIn(level, subject);
-  const claimedWitness =
-    level.links === 1n ? (after.witness ?? comparison.witnesses[0]) : undefined;
+  const claimedWitness = isLink ? (after.witness ?? comparison.witnesses[0]) : undefined;
   return {
     level,
     before,
     after,
+    isLink,
     comparison,
     names,
     reason: linkReason(comparison),

@@ -19,7 +19,11 @@ export function shownLink(
   const { subject, names } = page;
   const words = stop ?? page.moves?.wordsOf(level);
   return {
-    ...shownStep(subject, level, { names, hasExtraRound: stop?.kind === 'limit' }),
+    ...shownStep(subject, level, {
+      names,
+      hasExtraRound: stop?.kind === 'limit',
+      pair: stop?.pair,
+    }),
     stop,
     words,
     row: words?.row ?? (level.isLink || stop?.kind === 'attempt' ? undefined : rowOf(level, names)),

@@ -57,14 +57,14 @@ export class GraphView implements Panel {
   }
 
   /** Marks a link. The graph is laid out when it is shown for the first time. */
-  show({ level, names }: ShownLink): void {
+  show({ before, after, isLink, names }: ShownLink): void {
     const { nodes, chain } = this.graph;
-    const [from, to] = [chain[Number(level.from)]!, chain[Number(level.to)]!];
+    const [from, to] = [chain[Number(before.index)]!, chain[Number(after.index)]!];
     const notation = (node: number) => formatNamed(embeddedExecution(nodes[node]!), names);
     const target = from === to ? 'an execution in the same class' : notation(to);
     fill(
       this.#words,
-      label(`This ${level.isLink ? 'link' : 'part'} leads from ${notation(from)} to ${target}.`),
+      label(`This ${isLink ? 'link' : 'part'} leads from ${notation(from)} to ${target}.`),
     );
     this.#layout ??= this.#draw();
     set(this.#here, 'd', pathData(this.#layout.nodes[from]!, this.#layout.nodes[to]!));

@@ -47,8 +47,8 @@ class MotionView implements Panel {
 
   #draw(): void {
     if (this.#link === undefined) return;
-    const { level, comparison, process, names } = this.#link;
-    const marks = level.links === 1n ? 'step' : 'none';
+    const { isLink, comparison, process, names } = this.#link;
+    const marks = isLink ? 'step' : 'none';
     this.#board.show({ comparison, marks, names, viewer: process, ...this.#decisions(this.#link) });
   }
 

@@ -62,7 +62,7 @@ export class WhoKnows implements Panel {
     if (this.#shown?.comparison === comparison) return;
     const leak = leakOf(comparison);
     this.#shown = { ...link, leak };
-    fill(this.#lead, link.row && !link.level.isLink ? ENDS_LEAD : LEAD);
+    fill(this.#lead, link.row && !link.isLink ? ENDS_LEAD : LEAD);
     set(this.#leaking.element, 'hidden', leak === undefined);
     this.#leaking.element.style.order = this.#isLeakFirst ? '-1' : '';
     const { rounds } = (leak?.comparison ?? comparison).model;
