@@ -1,6 +1,6 @@
 import { packText } from '../../explorer/editor/packed-text.js';
 import { colours, escapedScript, hashesOf, htmlPage, inertElement } from '../../explorer/html.js';
-import type { DeclaredOptions } from './options/declared.js';
+import type { DeclaredOptions, OptionFlags } from './options/declared.js';
 import type { EmbeddedAssets } from './program.js';
 import type { Example } from './session.js';
 
@@ -8,6 +8,7 @@ import type { Example } from './session.js';
 export interface PlaygroundData {
   readonly examples: readonly Example[];
   readonly options: DeclaredOptions;
+  readonly flags: OptionFlags;
 }
 
 /** The page's contents: the built scripts and style sheet, and the examples. */

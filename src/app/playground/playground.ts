@@ -26,7 +26,7 @@ import {
   withSecrets,
 } from './link/secret-files.js';
 import { OptionFields } from './options/option-fields.js';
-import { exploreCommands } from './result/drawing.js';
+import { SubjectCommands } from './result/drawing.js';
 import { type PythonSupport, SessionRunner } from './result/session-runner.js';
 import {
   assignmentsIn,
@@ -131,11 +131,11 @@ class Playground {
   #tab = TABS[0]!;
   #shown: DocumentHistory | undefined;
 
-  constructor({ examples, options }: PlaygroundData, python: PythonSupport | undefined) {
+  constructor({ examples, options, flags }: PlaygroundData, python: PythonSupport | undefined) {
     this.#examples = new Map(examples.map((it) => [it.name, it]));
     this.#documents = new Map(TABS.map((tab) => [tab, new Documents(tab.id, this.#startOf(tab))]));
     this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
-    this.#runner = new SessionRunner(python, {
+    this.#runner = new SessionRunner(python, new SubjectCommands(flags), {
       mark: (remarks, goals) => this.#source.mark(remarks, goals),
       open: (session) => this.#load(session),
       read: (name) => {
@@ -288,7 +288,7 @@ class Playground {
     const { line } = this.#session;
     if (this.#line.value !== line) this.#line.value = line;
     this.#options.follow(line);
-    set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
+    set(this.#explore, 'hidden', this.#runner.subjects.explore(commandsOf(line)) === undefined);
     this.#source.show(tab, this.#startOf(tab), documents, [news, ...copies.map(copyNews)]);
     this.#followFile();
     this.#runner.run(this.#session, delay);

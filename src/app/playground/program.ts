@@ -51,6 +51,8 @@ export interface ProgramOutput extends VerdictSummary {
   readonly printed?: string;
   /** If several proofs were checked, the outcome for each file. */
   readonly fileResults?: ReadonlyMap<string, VerdictSummary> | undefined;
+  /** The message of the first error. */
+  readonly error?: string | undefined;
   /** Whether a command has rejected its arguments. */
   readonly hasUsageError?: boolean;
   readonly remarks?: readonly FileRemark[];

@@ -76,6 +76,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
   try {
     const result = await capture(input.commands, () => host);
     const { exit, stdout, stderr } = result;
+    const errors = result.findings.flatMap((it) => ('diagnostic' in it ? [it.diagnostic] : []));
     const command = input.commands.at(-1)?.[0];
     return {
       exit,
@@ -86,9 +87,8 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
       missing: missingIn(result),
       goals: command === 'check' ? goalsIn(result.data) : undefined,
       fileResults: fileResultsOf(command, result),
-      hasUsageError: result.findings.some(
-        (finding) => 'diagnostic' in finding && finding.diagnostic.code === 'usage',
-      ),
+      error: errors[0]?.message,
+      hasUsageError: errors.some(({ code }) => code === 'usage'),
       remarks: remarksOf(result),
       counterexample: command === 'refute' ? counterexampleOf(result) : undefined,
       written: files.written,

@@ -533,3 +533,12 @@ test('a file that -o writes can be downloaded, and a saved figure has its --widt
   const { stdout } = await sameview('draw -n 3 -f 1 --width 1500 --format svg');
   expect((await drawn.saved('Save figure')).text).toBe(stdout);
 });
+
+test('a result without its figure says why, and a long file name is whole', async () => {
+  const files = { 'slides-n3-written-by-hand.chain': '' };
+  const visit = await followLink({ line: 'view α^0 p1 -n 1000 -f 3', files });
+  await visit.sees('There is no figure: cannot draw 2,997,000 messages');
+
+  const field = visit.page.getByLabel('File name');
+  expect(await field.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
+});

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { sameview as inProcess } from '../../../src/app/cli/index.js';
 import { optionValue, withOption } from '../../../src/app/playground/options/option-words.js';
-import { drawCommands } from '../../../src/app/playground/result/drawing.js';
 import { commandsOf } from '../../../src/scenario/command-line.js';
 import { sameview } from '../cli/sameview.js';
+import { subjects } from '../playground/subject-commands.js';
 
 test.each([
   ['diagram --n 3 --f 1', 'draw -n 3 -f 1'],
@@ -63,5 +63,5 @@ test("the playground's fields and diagrams understand --n", () => {
   const processes = { long: '--processes', short: '-n', isSwitch: false };
   expect(optionValue(['check', '--n=3'], processes)).toBe('3');
   expect(withOption(['check', '--n', '3'], processes, '4')).toEqual(['check', '-n', '4']);
-  expect(drawCommands(commandsOf('check a.chain --n 3'), undefined, 400)?.[0]).toContain('--n');
+  expect(subjects.draw(commandsOf('check a.chain --n 3'), undefined, 400)?.[0]).toContain('--n');
 });

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { drawCommands, exploreCommands } from '../../../src/app/playground/result/drawing.js';
 import { pipeline } from '../../app/cli/pipeline.js';
 import { sameview } from '../../app/cli/sameview.js';
+import { subjects } from '../../app/playground/subject-commands.js';
 import { sharedFolder } from '../../folder.js';
 import { shareScenarioWorker } from '../../scenario/shared-worker.js';
 
@@ -19,10 +19,10 @@ test('an option that only check has is said to belong to check', async () => {
 
 test('the playground shows the chain of verify as it shows that of check', () => {
   const args = ['mine.chain', '-n', '3'];
-  expect(drawCommands([['verify', ...args]], undefined, 500)).toEqual([
+  expect(subjects.draw([['verify', ...args]], undefined, 500)).toEqual([
     ['draw', ...args, '--format', 'svg', '--width', '500'],
   ]);
-  expect(exploreCommands([['verify', ...args]])).toEqual([['explore', ...args]]);
+  expect(subjects.explore([['verify', ...args]])).toEqual([['explore', ...args]]);
 });
 
 test('an update warns if a scenario in which verify succeeded loses its proof', async () => {

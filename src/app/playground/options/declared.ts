@@ -14,6 +14,14 @@ export interface DeclaredOption {
 /** The options that get a form field, by the name of their command. */
 export type DeclaredOptions = Readonly<Record<string, readonly DeclaredOption[]>>;
 
+/** How each command's options are written, as in `-n, --processes <count>`. */
+export type OptionFlags = Readonly<Record<string, readonly string[]>>;
+
+export function optionFlags(program: CommandUnknownOpts): OptionFlags {
+  const entries = program.commands.map((it) => [it.name(), it.options.map(({ flags }) => flags)]);
+  return Object.fromEntries(entries);
+}
+
 /** The options that get a form field in every command that has them, with their labels. */
 export const FIELD_LABELS: Readonly<Record<string, string>> = {
   '--processes': 'Processes n',

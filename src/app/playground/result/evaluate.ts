@@ -1,8 +1,8 @@
-import { commandsOf } from '../../../scenario/command-line.js';
+import { EXIT } from '../../../commands/framework/host/host.js';
 import { readableText } from '../../../support/input/bytes.js';
 import type { ProgramOutput } from '../program.js';
 import type { Session } from '../session.js';
-import { drawCommands, solvedAlgorithm, withoutFormat } from './drawing.js';
+import type { SubjectCommands } from './drawing.js';
 
 type Commands = readonly (readonly string[])[];
 
@@ -12,6 +12,8 @@ export interface Evaluation extends ProgramOutput {
   readonly reads?: readonly string[];
   /** An SVG diagram. If several files were checked, `figureOf` draws one of them instead. */
   readonly figure?: string | undefined;
+  /** Why there is no diagram, unless the report already says so. */
+  readonly whyNoFigure?: string | undefined;
   /** The algorithm that `solve` has found, with a command line that tests it. */
   readonly algorithm?: Session | undefined;
 }
@@ -23,6 +25,7 @@ export interface Evaluation extends ProgramOutput {
 export async function* evaluate(
   commands: Commands,
   run: (commands: Commands) => Promise<ProgramOutput>,
+  subjects: SubjectCommands,
   width: number,
 ): AsyncGenerator<Evaluation> {
   const output = await run(withTrace(commands));
@@ -33,28 +36,40 @@ export async function* evaluate(
   yield output;
   if (output.fileResults) return;
   const again = output.counterexample?.again;
-  const drawing = drawCommands(commands, again, width);
+  const drawing = subjects.draw(commands, again, width);
   if (drawing === undefined) return;
-  const { stdout, written: files = [] } = await run(drawing);
+  const drawn = await run(drawing);
+  const { stdout, written: files = [] } = drawn;
   const written = Object.fromEntries(
     [...files].map(([path, bytes]) => [path, readableText(bytes)]),
   );
   // The search printed from many executions, so the counterexample runs once more on its own.
-  const alone = again && output.printed ? await run(commandsOf(again).map(withoutFormat)) : output;
+  const alone = again && output.printed ? await run(subjects.reproduce(again)) : output;
   const figure = [stdout, ...Object.values(written)].find((it) => it.startsWith('<svg'));
-  const algorithm = solvedAlgorithm(commands, written);
-  yield { ...output, printed: alone.printed ?? '', figure, algorithm };
+  const algorithm = subjects.solvedAlgorithm(commands, written);
+  const whyNoFigure = figure === undefined ? whyNotDrawn(drawn, output) : undefined;
+  yield { ...output, printed: alone.printed ?? '', figure, whyNoFigure, algorithm };
+}
+
+/** Returns the error of the drawing commands, unless it is that of the command line itself. */
+function whyNotDrawn(drawn: ProgramOutput, output: ProgramOutput): string | undefined {
+  const isKnown =
+    output.exit === EXIT.invalid || (output.exit !== EXIT.holds && drawn.exit === output.exit);
+  return isKnown ? undefined : drawn.error;
 }
 
 /** Draws the file that the commands check, at most `width` pixels wide. */
 export async function figureOf(
   commands: Commands,
   run: (commands: Commands) => Promise<ProgramOutput>,
+  subjects: SubjectCommands,
   width: number,
-): Promise<string | undefined> {
-  const drawing = drawCommands(commands, undefined, width);
+): Promise<Pick<Evaluation, 'figure' | 'whyNoFigure'>> {
+  const drawing = subjects.draw(commands, undefined, width);
   const output = drawing && (await run(drawing));
-  return output?.stdout.startsWith('<svg') ? output.stdout : undefined;
+  return output?.stdout.startsWith('<svg')
+    ? { figure: output.stdout }
+    : { whyNoFigure: output?.error };
 }
 
 /** Makes `refute` record the messages and states of its counterexample. */

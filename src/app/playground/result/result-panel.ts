@@ -88,7 +88,7 @@ function downloadsOf(evaluation: Evaluation, download: DownloadFile): Child {
 }
 
 function partsOf(evaluation: Evaluation): Child {
-  const { stdout, stderr, printed, figure, counterexample } = evaluation;
+  const { stdout, stderr, printed, figure, whyNoFigure, counterexample } = evaluation;
   const text = stderr + stdout;
   const report =
     text === '' ? undefined : scrolling('pre', 'report', 'Command output', linesOf(text));
@@ -105,6 +105,7 @@ function partsOf(evaluation: Evaluation): Child {
   const isShort = text.split('\n').length <= MAX_LEADING_LINES;
   return [
     isShort ? [report, picture] : [picture, report],
+    whyNoFigure && h('p', { class: 'note' }, `There is no figure: ${whyNoFigure}`),
     prints && [h('h2', {}, 'Printed by your algorithm'), prints],
   ];
 }

@@ -13,7 +13,7 @@ import type { RunState } from '../link/link.js';
 import { teachingCommandIn } from '../link/secret-files.js';
 import { PlaygroundProgram, type ProgramInput, type ProgramReport } from '../program.js';
 import type { Session } from '../session.js';
-import { exploreCommands } from './drawing.js';
+import type { SubjectCommands } from './drawing.js';
 import { type Evaluation, evaluate, figureOf } from './evaluate.js';
 import { ExplorerDialog } from './explorer-dialog.js';
 import { commandsFor, focusOn } from './focus.js';
@@ -88,6 +88,7 @@ export class SessionRunner {
 
   constructor(
     readonly python: PythonSupport | undefined,
+    readonly subjects: SubjectCommands,
     readonly actions: ResultActions,
   ) {
     this.result = new ResultPanel(actions.open, actions.download);
@@ -148,7 +149,7 @@ export class SessionRunner {
   }
 
   #exploreCommands({ line }: Session): Commands | undefined {
-    return exploreCommands(commandsFor(this.file, commandsOf(line), this.#evaluation));
+    return this.subjects.explore(commandsFor(this.file, commandsOf(line), this.#evaluation));
   }
 
   async #evaluate(session: Session): Promise<void> {
@@ -158,7 +159,7 @@ export class SessionRunner {
     const run = await this.#begin(session, commands, (report) => this.#observe(report));
     if (run === undefined) return;
 
-    for await (const result of evaluate(commands, run, this.result.width)) {
+    for await (const result of evaluate(commands, run, this.subjects, this.result.width)) {
       this.#undrawn = { ...result, reads: this.#state.reads };
       this.#state = stateAfter(this.#undrawn);
       // In Python, drawing takes another run, for which the verdict should not wait.
@@ -188,9 +189,9 @@ export class SessionRunner {
 
     const run = this.#program.begin(() => undefined);
     const runHere = (its: Commands): Promise<Evaluation> => run(this.#input(session, its));
-    const figure = await figureOf(commands, runHere, this.result.width);
+    const drawn = await figureOf(commands, runHere, this.subjects, this.result.width);
     this.#stop(session);
-    this.#showResult({ ...evaluation, figure });
+    this.#showResult({ ...evaluation, ...drawn });
   }
 
   /** Downloads Python when a job first needs it. Undefined if that fails or the job is stopped. */

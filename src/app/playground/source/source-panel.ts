@@ -199,6 +199,7 @@ export class SourcePanel {
     rememberFile(this.#documentId, name);
     this.#files.value = name;
     this.#name.value = name;
+    this.#name.style.setProperty('--length', `${name.length}`);
     this.editing.open(name, name === '' ? '' : (this.#session.files[name] as string));
     this.editing.goToOpenEnd();
   }

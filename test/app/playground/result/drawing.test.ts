@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../../src/app/cli/index.js';
-import { drawCommands, exploreCommands } from '../../../../src/app/playground/result/drawing.js';
 import { commandsOf } from '../../../../src/scenario/command-line.js';
 import { slowTest } from '../../../law.js';
+import { subjects } from '../subject-commands.js';
 
 const files = {
   'a.chain': 'n=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n',
@@ -13,7 +13,7 @@ const files = {
   ),
 };
 
-async function outputOf(commands: ReturnType<typeof exploreCommands>) {
+async function outputOf(commands: ReturnType<typeof subjects.explore>) {
   return (await sameview(commands!.map((it) => it.join(' ')).join(' | '), { files })).stdout;
 }
 
@@ -23,16 +23,27 @@ test.each([
   'check -n 3 -f 1 a.proof',
   'check a.proof -n 3 -f 1 --reporter=json',
   'check -n 3 -f 1',
+  'check -n 3 -f 1 --why',
+  'check -n 3..5 -f 1',
+  'check --processes=3 -f1 --hints few -v',
+  'check --why a.proof -n 3..4 -f 1 --from 000',
   'generate -n 3 -f 1 --failures byzantine',
 ])('the playground can draw and explore the chain of "%s"', async (line) => {
-  expect(await outputOf(drawCommands(commandsOf(line), undefined, 800))).toMatch(/^<svg/);
-  expect(await outputOf(exploreCommands(commandsOf(line)))).toMatch(/^<!doctype html/i);
+  expect(await outputOf(subjects.draw(commandsOf(line), undefined, 800))).toMatch(/^<svg/);
+  expect(await outputOf(subjects.explore(commandsOf(line)))).toMatch(/^<!doctype html/i);
 });
+
+test.each(['view 000 p1', 'view -p 1 000', 'similar 000 100 p1 --json', 'similar -f 1 000 100'])(
+  'the playground can draw the executions of "%s"',
+  async (line) => {
+    expect(await outputOf(subjects.draw(commandsOf(line), undefined, 800))).toMatch(/^<svg/);
+  },
+);
 
 slowTest('the figure for solve shows the chain whose links its verdict counts', async () => {
   const line = 'solve -n 3 -f 1';
   const { stdout } = await sameview(line);
-  const [solve] = drawCommands(commandsOf(line), undefined, 800)!;
+  const [solve] = subjects.draw(commandsOf(line), undefined, 800)!;
   const { written } = await sameview(solve!.join(' '), { files: {} });
   const links = Buffer.from(written['solved.chain']!).toString().match(/^~/gm)!.length;
   expect(stdout).toContain(`a chain of ${links} links`);

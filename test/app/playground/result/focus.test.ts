@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../../../src/app/cli/index.js';
-import { drawCommands } from '../../../../src/app/playground/result/drawing.js';
 import { fileResultsOf } from '../../../../src/app/playground/result/file-results.js';
 import { commandsFor, focusOn } from '../../../../src/app/playground/result/focus.js';
 import { commandsOf } from '../../../../src/scenario/command-line.js';
+import { subjects } from '../subject-commands.js';
 
 const right = readFileSync('scenarios/slides/slides-n3-by-hand.chain', 'utf8');
 const files = {
@@ -50,5 +50,5 @@ test('advice, goals and the diagram are those of the file on the screen', async 
   expect([unfinished.missing, unfinished.goals?.file]).toEqual([expect.any(String), 'half.chain']);
   expect([finished.missing, finished.goals]).toEqual([undefined, undefined]);
   const commands = commandsFor('half.chain', commandsOf(line), output);
-  expect(drawCommands(commands, undefined, 300)?.join()).toMatch(/^draw,.\/half.chain,-f,1/);
+  expect(subjects.draw(commands, undefined, 300)?.join()).toMatch(/^draw,.\/half.chain,-f,1/);
 });
