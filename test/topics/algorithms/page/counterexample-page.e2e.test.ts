@@ -137,6 +137,19 @@ test.each(['floodset -n 12 -f 2 -r 2', 'hasty-floodset -n 12 -f 2', 'floodset -n
   },
 );
 
+test('on a phone, long process names stay clear of the cells of the table', async () => {
+  const names = 'Alexandria,Thessaloniki,Rome';
+  const file = `${folder}/names.html`;
+  await sameview(`refute floodset -n 3 -f 1 -r 1 --process-names ${names} -o ${file}`);
+  const visit = await chromium.visit(chromium.save(readFileSync(file, 'utf8')), PHONE);
+  await visit.page.locator('.board svg').waitFor();
+  const overflows = await visit.page
+    .locator('tbody th')
+    .evaluateAll((cells) => cells.map((cell) => cell.scrollWidth - cell.clientWidth));
+  expect(overflows).toEqual([0, 0, 0]);
+  expect(await visit.overflow()).toBeLessThanOrEqual(0);
+});
+
 /** Whether the last marked message is fully on the screen, and not under a pinned column. */
 function isLastMarkInView({ page }: Visit): Promise<boolean> {
   return page.evaluate(() => {
