@@ -15,3 +15,14 @@ export function scrollDistance(frame: Omit<PanelPlace, 'y'>, panel: PanelPlace):
   const centring = Math.abs(offset) > frame.height / 4 ? offset : 0;
   return Math.min(below, Math.max(above, centring));
 }
+
+/** Like `scrollDistance`, but as short as possible, to keep the slot table in view. */
+export function shortestDistance(frame: Omit<PanelPlace, 'y'>, panel: PanelPlace): number {
+  if (panel.height > frame.height) {
+    return scrollDistance(frame, panel);
+  }
+
+  const above = panel.top - frame.top;
+  const below = above + panel.height - frame.height;
+  return Math.min(above, Math.max(0, below));
+}

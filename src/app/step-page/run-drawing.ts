@@ -1,11 +1,11 @@
 import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { h, set } from '../../explorer/browser/dom.js';
-import { Drawing } from '../../explorer/browser/widgets/drawing.js';
+import { Drawing, type PanelPlace } from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun } from '../../explorer/subject/subject.js';
 import { isLog } from '../../topics/replication/step-page.js';
 import { scrollDistance } from './frame-scroll.js';
-import { isRollback, latestSpot, stepDiagram, sweepingLine } from './step-diagram.js';
+import { isRollback, latestSpot, recoverySpot, stepDiagram, sweepingLine } from './step-diagram.js';
 
 /** With more messages than this, a frame takes too long to draw. */
 const MAX_MOVING = 300;
@@ -57,11 +57,16 @@ export class RunDrawing {
     return this.#drawing.legendWordsFor(diagram);
   }
 
-  /** Scrolls to the panel with the step's event. */
+  /** Where the window shows the event of the step that is drawn. Undefined if it has none. */
+  placeOf(step: number): PanelPlace | undefined {
+    const spot = this.#isLog ? latestSpot(this.subject, step) : recoverySpot(this.subject, step);
+    return spot && this.#drawing.placeOf(spot);
+  }
+
+  /** Scrolls a log's frame to the panel with the step's event. */
   #scrollTo(step: number): void {
     const { element } = this;
-    const spot = latestSpot(this.subject, step);
-    const panel = spot && this.#drawing.placeOf(spot);
+    const panel = this.placeOf(step);
     if (panel === undefined) {
       element.scrollTop = 0;
       return;
@@ -69,11 +74,6 @@ export class RunDrawing {
 
     const top = element.getBoundingClientRect().top + element.clientTop;
     element.scrollTop += scrollDistance({ top, height: element.clientHeight }, panel);
-
-    // A tall slot table pushes the frame out of its pane, where the position bar covers it.
-    const pane = element.closest('main');
-    const hidden = top + element.clientHeight - (pane?.getBoundingClientRect().bottom ?? 0);
-    if (hidden > 0) pane?.scrollBy(0, hidden);
   }
 }
 

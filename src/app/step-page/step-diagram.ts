@@ -59,6 +59,28 @@ export function latestSpot(subject: AnnotatedRun, step: number): Spot | undefine
   return undefined;
 }
 
+/**
+ * Where a recovery's diagram shows a step's event: the state to which a process rolls back, an
+ * orphan's receipt, or a crash. The first and the last step have no such event.
+ */
+export function recoverySpot(subject: AnnotatedRun, step: number): Spot | undefined {
+  const before = subject.steps[step - 1];
+  const current = subject.steps[step];
+  if (before === undefined || current === undefined || current.phase === 'recovered') {
+    return undefined;
+  }
+
+  const { cut, arrows, marks } = stepDiagram(subject, step);
+  const row = current.kept.findIndex((count, process) => count !== before.kept[process]);
+  if (row >= 0) {
+    const state = cut?.[row];
+    return typeof state === 'object' ? state : { row, column: 0, side: 'left' };
+  }
+
+  const orphan = arrows.find(({ message }) => message === current.blamed);
+  return orphan?.to ?? marks.find(({ kind }) => kind === 'crash')?.at;
+}
+
 /** The part of a long log that contains a step, or else the whole run. */
 function partAround(subject: AnnotatedRun, step: number): RunExcerpt {
   const { run, steps } = subject;

@@ -6,7 +6,11 @@ import { picture } from '../../draw/model/picture.js';
 import { nodeName } from '../../draw/model/ring.js';
 import { type Child, each, fill, h, label } from '../../explorer/browser/dom.js';
 import { explained } from '../../explorer/browser/views/glossary-panel.js';
-import { blockElement, MIN_SCALE } from '../../explorer/browser/widgets/drawing.js';
+import {
+  blockElement,
+  MIN_SCALE,
+  type PanelPlace,
+} from '../../explorer/browser/widgets/drawing.js';
 import type { AnnotatedRun, RingSubject } from '../../explorer/subject/subject.js';
 import { list } from '../../support/text/list.js';
 import { isLog, SlotView } from '../../topics/replication/step-page.js';
@@ -18,6 +22,8 @@ export interface StepView {
   show(step: number): void;
   /** Draws the parts that depend on the width, which is in pixels. */
   draw?(step: number, width: number): void;
+  /** Where the window shows the step's event, once it is drawn. */
+  placeOf?(step: number): PanelPlace | undefined;
   /** The figure to download. */
   figure(step: number): Figure;
 }
@@ -44,6 +50,7 @@ export function runView(subject: AnnotatedRun): StepView {
       slots?.show(step, room);
       if (hasDiagram) drawing.show(step, room);
     },
+    placeOf: (step) => drawing.placeOf(step),
     figure(step) {
       const table = slots?.figure();
       if (table && !hasDiagram) return table;

@@ -15,6 +15,7 @@ import {
   RECOVERY_TERMS,
   REPLICATION_TERMS,
 } from '../../explorer/views/glossary-terms.js';
+import { shortestDistance } from './frame-scroll.js';
 import { ringView, runView, type StepView } from './step-views.js';
 
 /*
@@ -75,8 +76,22 @@ function showSteps(
     for (const [i, it] of buttons.entries()) set(it, 'aria-current', i === current && 'step');
     bar.show(step);
     draw();
+    scrollToEvent();
     // In a narrow window this would scroll the whole page away from the diagram.
     if (window.innerWidth > NARROW) buttons[current]!.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Scrolls the main pane, or in a narrow window the page, under its sticky heading. */
+  function scrollToEvent(): void {
+    const panel = view.placeOf?.(current);
+    if (panel === undefined) {
+      return;
+    }
+
+    const isNarrow = window.innerWidth <= NARROW;
+    const top = isNarrow ? heading.offsetHeight : main.getBoundingClientRect().top;
+    const height = bar.element.getBoundingClientRect().top - top;
+    (isNarrow ? window : main).scrollBy(0, shortestDistance({ top, height }, panel));
   }
 
   function draw(): void {

@@ -82,7 +82,7 @@ describe('the page of a run', () => {
 
     await visit.press('End');
     expect(await seen()).toEqual([false, true]);
-    expect((await visit.page.locator('h2.link-title').boundingBox())!.y).toBeGreaterThan(0);
+    expect((await visit.page.locator('h2.link-title').boundingBox())?.y).toBeGreaterThanOrEqual(0);
     await visit.press('Home', 'ArrowRight');
     expect(await seen()).toEqual([true, false]);
     if (width < 1280) return;
@@ -101,6 +101,28 @@ describe('the page of a run', () => {
     const event = await label.boundingBox();
     const bar = await visit.page.locator('.bar').boundingBox();
     expect(event && event.y + event.height).toBeLessThan(bar?.y ?? 0);
+  });
+
+  test.for([
+    ['replication/replicate-slides/slides.json', 29, 'text:has-text("for slot 12")'],
+    ['recovery/recover-domino/domino.run', 1, '.sv-crash'],
+    ['recovery/recover-domino/domino.run', 3, '.sv-message.sv-changed'],
+    ['recovery/recover-domino/domino.run', 4, 'text:text-is("4")'],
+  ] as const)('on a phone, %s shows the event and title of step %d', async ([file, step, mark]) => {
+    const address = `${await chromium.write(['explore', `scenarios/${file}`])}#link=${step - 1}`;
+    const visit = await chromium.open(address, { viewport: { width: 375, height: 560 } });
+    await visit.press('ArrowRight');
+    const boxOf = (selector: string): Promise<DOMRect> =>
+      visit.page
+        .locator(selector)
+        .last()
+        .evaluate((element) => element.getBoundingClientRect().toJSON());
+
+    const title = await boxOf('h2.link-title');
+    const event = await boxOf(`.drawing ${mark}`);
+    expect(title.top).toBeGreaterThanOrEqual(0);
+    expect(event.top).toBeGreaterThan(title.bottom);
+    expect(event.bottom).toBeLessThan((await boxOf('.bar')).top);
   });
 
   test('names the messages that are lost in transit, as recover does', async () => {
