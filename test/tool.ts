@@ -15,6 +15,9 @@ const TOOLS = {
     commands: ['chromium-headless-shell', ...BROWSERS],
     packages: 'chromium-headless-shell',
   },
+  Firefox: { commands: ['firefox-esr', 'firefox'], packages: 'firefox-esr' },
+  WebKit: { commands: ['WebKitWebDriver'], packages: 'webkit2gtk-driver' },
+  Xvfb: { commands: ['xvfb-run'], packages: 'xvfb xauth' },
   Java: { commands: ['javac'], packages: 'default-jdk-headless' },
   C: { commands: ['cc', 'gcc', 'clang'], packages: 'gcc' },
   CaDiCaL: { commands: ['cadical'], packages: 'cadical' },
@@ -64,6 +67,12 @@ export function recentPython(context: TestContext): string {
 export function powerShell(context: TestContext): string {
   const path = process.env['POWERSHELL'] || pathsOf('pwsh').find(isExecutable);
   return path ?? missing('PowerShell is not installed (or set POWERSHELL to its path)', context);
+}
+
+/** Firefox's driver, which Debian does not have. `.ci/run` installs it with micromamba. */
+export function geckodriver(context: TestContext): string {
+  const path = pathsOf('geckodriver').find(isExecutable);
+  return path ?? missing('geckodriver is not installed (conda-forge has it)', context);
 }
 
 /** A program of `formal/`, which has to be built, and without which the test is skipped, too. */

@@ -14,14 +14,20 @@ const TYPES: Record<string, string> = {
   '.png': 'image/png',
 };
 
-/** Serves the built site on a free port of localhost, for tests and benchmarks. */
-export async function serveSite(): Promise<{ readonly home: string; close(): void }> {
+/**
+ * Serves the built site on a free port of localhost, for tests and benchmarks. `editPage` changes
+ * each HTML page before it is sent.
+ */
+export async function serveSite(
+  editPage = (html: string) => html,
+): Promise<{ readonly home: string; close(): void }> {
   const server = createServer(({ url = '/' }, response) => {
     const file = fileOf(url);
     if (file === undefined) return void response.writeHead(404).end();
+    const content = readFileSync(file);
     response
       .setHeader('Content-Type', TYPES[extname(file)] ?? 'text/plain')
-      .end(readFileSync(file));
+      .end(extname(file) === '.html' ? editPage(content.toString()) : content);
   });
   await new Promise<void>((started) => server.listen(0, '127.0.0.1', started));
   const home = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
