@@ -86,16 +86,6 @@ export function editAcrossSizes(adviceBySize: readonly Advice[]): OfferedEdit | 
   return edits.find(({ kind }) => kind !== 'completion') ?? edits[0];
 }
 
-/** Returns a chain's first error with the chosen fix, for a page that shows its own goals. */
-export async function firstErrorWithFix(
-  checked: RejectedChain,
-  diagnosis: Diagnosis,
-): Promise<Diagnostic> {
-  const request = { searchesFix: true, plans: 'nothing' } as const;
-  const advice = await chooseAdvice({ ...checked, diagnosis }, request);
-  return 'error' in advice ? advice.error : diagnosis.diagnostics[0];
-}
-
 /**
  * Returns a search for an edit that completes a valid chain, which takes the place of its goals.
  * Undefined if the chain is finished, or has a planner for its problem.

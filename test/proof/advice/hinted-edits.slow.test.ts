@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Execution } from '../../../src/kernel/model/execution.js';
-import { firstErrorWithFix } from '../../../src/proof/advice/choose-advice.js';
+import { chooseAdvice } from '../../../src/proof/advice/choose-advice.js';
 import { diagnosisOf } from '../../../src/proof/advice/diagnosis.js';
 import { checkChain } from '../../../src/proof/check/check-chain.js';
 import type { ChainRequirements } from '../../../src/proof/requirements/requirements.js';
@@ -20,9 +20,13 @@ async function errorIn(
   requirements: ChainRequirements = {},
 ): Promise<Diagnostic | undefined> {
   const checked = await checkChain(lines.join('\n'), { requirements, gaps: 'check' });
-  return checked.status === 'rejected'
-    ? firstErrorWithFix(checked, await diagnosisOf(checked))
-    : undefined;
+  if (checked.status !== 'rejected') {
+    return undefined;
+  }
+  const diagnosis = await diagnosisOf(checked);
+  const request = { searchesFix: true, plans: 'nothing' } as const;
+  const advice = await chooseAdvice({ ...checked, diagnosis }, request);
+  return 'error' in advice ? advice.error : diagnosis.diagnostics[0];
 }
 
 const fixed = (lines: readonly string[], error: Diagnostic | undefined): readonly string[] =>

@@ -1,4 +1,5 @@
 import { errorSentences } from '../../../report/chain/error-sentences.js';
+import type { Diagnostic } from '../../../support/input/diagnostic.js';
 import { capitalize } from '../../../support/text/capitalize.js';
 import { type ChainSource, writtenSource } from '../../editable-text.js';
 import {
@@ -23,7 +24,7 @@ import type { Presentation } from '../frame/presentation.js';
 import type { ChainPage } from '../proof/chain-page.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
-import { CHANGED_ELSEWHERE, documentMenu, missingDocument, SourceEditor } from './source-editor.js';
+import { CHANGED_ELSEWHERE, documentMenu, type FileRemark, missingDocument, SourceEditor } from './source-editor.js';
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
 const DEBOUNCE_MS = 150;
@@ -177,7 +178,7 @@ export class EditPage implements Mode {
     this.#showInstead(this.#form);
     this.#editing.open(this.#original.file, this.#source.text);
     this.#placeCursor(before);
-    this.#show();
+    this.#show({ searchesFix: true });
   }
 
   /** Puts the cursor at the end of an unfinished chain, or else at the link that was on screen. */
@@ -192,8 +193,12 @@ export class EditPage implements Mode {
     if (step) editor.goTo({ ...step.at, message: '' });
   }
 
-  /** Brings the page and the URL up to date with the current document. */
-  #show(): void {
+  /**
+   * Brings the page and the URL up to date with the current document.
+   * @param searchesFix whether to search for the fix that `check` names in its hint. That blocks
+   * the page, so after an edit it waits for "Find a fix".
+   */
+  #show({ searchesFix = false } = {}): void {
     const history = this.#documents.history();
     const { text } = this.#source;
     const ids = this.#editedIds;
@@ -212,7 +217,7 @@ export class EditPage implements Mode {
     set(this.#delete, 'hidden', !history.isEdited);
     this.addressBar.write(this.#hash());
     const signal = this.#restartCheck();
-    setTimeout(() => signal.aborted || void this.#showStatus(signal), DEBOUNCE_MS);
+    setTimeout(() => signal.aborted || void this.#showStatus(signal, { searchesFix }), DEBOUNCE_MS);
   }
 
   #restartCheck(): AbortSignal {
@@ -221,7 +226,7 @@ export class EditPage implements Mode {
     return this.#check.signal;
   }
 
-  async #showStatus(signal: AbortSignal): Promise<void> {
+  async #showStatus(signal: AbortSignal, { searchesFix = false }): Promise<void> {
     const status = await checkSource(this.#source, signal);
     if (signal.aborted) return;
     const { verdict, tone, words, hints = [], fault } = status;
@@ -234,10 +239,20 @@ export class EditPage implements Mode {
     const findFix = this.#showGoals(status, signal);
     if (fault === undefined) return this.#editing.mark([]);
 
-    const { code, at, hint } = fault;
-    const place = { file: this.#editing.file, line: 1, column: 1, ...at };
-    const message = (status.sentences ?? errorSentences(fault)).join(' ');
-    this.#editing.mark([{ ...place, code, message, hint, findFix }]);
+    const found = searchesFix ? await status.findFix?.() : undefined;
+    if (signal.aborted) {
+      return;
+    }
+
+    const { hint, fix } = found ?? fault;
+    const first = this.#remarkOn(fault, status.sentences);
+    const later = (fault.others ?? []).map((other) => this.#remarkOn(other));
+    this.#editing.mark([{ ...first, hint, fix, findFix }, ...later]);
+  }
+
+  #remarkOn(error: Diagnostic, sentences = errorSentences(error)): FileRemark {
+    const place = { file: this.#editing.file, line: 1, column: 1, ...error.at };
+    return { ...place, code: error.code, message: sentences.join(' ') };
   }
 
   #completionButton({ findCompletion }: SourceStatus, signal: AbortSignal): Child {

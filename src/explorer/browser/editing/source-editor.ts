@@ -105,7 +105,7 @@ export class SourceEditor {
         it.message,
         it.code && [' ', h('small', {}, `(${it.code})`)],
       ),
-      it.file === this.file ? this.#fixButton(it) : undefined,
+      it.file === this.file ? this.#fixButton(it, remarks) : undefined,
     ]);
     this.#keepingBoardStill(() => fill(this.#remarks, each('li', items)));
   }
@@ -122,7 +122,8 @@ export class SourceEditor {
   }
 
   /** A fix was only tried on the text that had the error, so it is not applied to any other. */
-  #fixButton({ fix, findFix, ...remark }: FileRemark): HTMLElement | undefined {
+  #fixButton(remark: FileRemark, remarks: readonly FileRemark[]): HTMLElement | undefined {
+    const { fix, findFix } = remark;
     const { text } = this.editor;
     // The text may have changed while the playground was checking it.
     if (fix && fitsText(fix, text)) {
@@ -136,7 +137,8 @@ export class SourceEditor {
       textButton('Find a fix', async () => {
         const found = await findFix();
         if (this.editor.text !== text) return;
-        this.mark([{ ...remark, hint: found.hint, fix: found.fix }]);
+        const searched = { ...remark, hint: found.hint, fix: found.fix, findFix: undefined };
+        this.mark(remarks.with(remarks.indexOf(remark), searched));
         if (!found.fix) this.tell('No small edit was found that fixes this error.');
       })
     );

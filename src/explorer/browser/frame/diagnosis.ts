@@ -9,7 +9,7 @@ import { h } from '../dom.js';
  */
 export function diagnosis(
   verdict: string,
-  { at, code, message, hint }: Diagnostic,
+  { at, code, message, hint, others = [] }: Diagnostic,
   excerpt: SourceExcerpt | undefined,
 ): HTMLElement {
   const heading = at ? `${verdict} at line ${at.line}.` : `${verdict}.`;
@@ -20,6 +20,7 @@ export function diagnosis(
     h('p', {}, visible(message)),
     excerpt && quotedLines(excerpt),
     hint && h('p', {}, `Hint: ${visibleLines(hint)}`),
+    others.map((other) => h('p', {}, `Line ${other.at?.line}: ${visible(other.message)}`)),
   );
 }
 

@@ -232,7 +232,6 @@ test('a false statement gets a page, whose editor finds a fix on request', async
   const visit = await chromium.visit(pathToFileURL(path).href);
   expect(await visit.text('body')).toContain('link.witness-faulty');
   await visit.click('Edit', 'link');
-  await visit.click('Find a fix');
   await visit.click('Apply fix');
   await hasStatus(visit, 'accepted');
   await visit.click('Undo');

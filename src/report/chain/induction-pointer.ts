@@ -2,44 +2,39 @@ import { failuresName } from '../../model/failures/adversary.js';
 import { isPlainConsensus } from '../../model/problem/question.js';
 import type { DiagnosedChain } from '../../proof/advice/choose-advice.js';
 import { isForbiddenGap, positionOf } from '../../proof/faults/faults.js';
+import type { Goal } from '../../proof/verdict/goal.js';
 import type { FinalVerdict } from '../../proof/verdict/judge.js';
 import { provableRounds } from '../../similarity/generate/provable.js';
 import { readableText } from '../../support/input/bytes.js';
 import type { Input } from '../../support/input/input.js';
-import type { Context } from '../framework/host/context.js';
-import type { InputFile } from '../framework/input/input.js';
-import { unusedName } from '../framework/output/unused-name.js';
-import type { CheckGoal } from './goal.js';
-import type { CheckerSettings } from './request.js';
 
 /* With two or more rounds, the proof is an induction, which only a `.proof` file can state. */
 
+export const STARTER_FILE = 'mine.proof';
+
 const INDUCTION_WORD = /\b(?:lemma|claim|indu[ck]ti[ov]|base case|hypothesis)/i;
 
-/**
- * Says how to start a proof with lemmas, if a draft shows that its author needs one. The sentence
- * has no full stop.
- */
-export async function inductionPointer(
-  context: Context,
-  { input }: InputFile,
-  chain: DiagnosedChain,
-  verdict: FinalVerdict,
-  goal: CheckGoal,
-  { hints }: CheckerSettings,
-): Promise<string | undefined> {
-  if (hints === 'few' || !hasInduction(chain, input, goal)) {
-    return undefined;
-  }
-  if (!isProofForFewerRounds(chain, verdict) && !hasGeneralGap(chain)) {
-    const arguesInWords =
-      verdict.word === 'invalid' && INDUCTION_WORD.test(readableText(input.head));
-    if (!arguesInWords) {
-      return undefined;
-    }
-  }
+/** A text with its verdict, and the goal that it was judged by. */
+export interface JudgedText {
+  readonly input: Input;
+  readonly verdict: FinalVerdict;
+  readonly goal: Goal;
+}
 
-  const name = await unusedName(context.unwatchedFiles ?? context.files, 'mine.proof');
+/** Whether a draft shows that its author needs a proof with lemmas. */
+export function needsInduction(
+  chain: DiagnosedChain,
+  { input, verdict, goal }: JudgedText,
+): boolean {
+  if (!hasInduction(chain, input, goal)) {
+    return false;
+  }
+  const arguesInWords = verdict.word === 'invalid' && INDUCTION_WORD.test(readableText(input.head));
+  return isProofForFewerRounds(chain, verdict) || hasGeneralGap(chain) || arguesInWords;
+}
+
+/** Says how to start a proof with lemmas in the file `name`. The sentence has no full stop. */
+export function pointerToInduction(name = STARTER_FILE): string {
   return (
     `For an induction on the rounds, start with "sameview new proof -o ${name}", and read ` +
     '"The lemma for every f" in the manual (docs/general-proofs.md)'
@@ -47,7 +42,7 @@ export async function inductionPointer(
 }
 
 /** Whether the starter's proof fits the model, and has an inductive step there. */
-function hasInduction({ model }: DiagnosedChain, input: Input, goal: CheckGoal): boolean {
+function hasInduction({ model }: DiagnosedChain, input: Input, goal: Goal): boolean {
   if (model === undefined) {
     // The reader has stopped above the model line, or the text is meant for every f.
     const faulty = goal.faulty ?? /\bf\s*=\s*(\d+)/.exec(readableText(input.head))?.[1];

@@ -1,13 +1,13 @@
 import { breakOffAdvice } from '../../proof/advice/break-off.js';
+import type { Advice } from '../../proof/advice/choose-advice.js';
 import type { Diagnosis } from '../../proof/advice/diagnosis.js';
 import { decideForbiddenGap } from '../../proof/check/decide-gap.js';
 import { codeOf, isForbiddenGap } from '../../proof/faults/faults.js';
 import { type Diagnostic, withSentenceInHint } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
-import type { CheckGoal } from './goal.js';
-import type { CheckerSettings } from './request.js';
-
-/* Rejections in which nothing that the author wrote is false, whatever their code suggests. */
+import type { Hints } from '../../proof/faults/explain-fault.js';
+import type { Goal } from '../../proof/verdict/goal.js';
+import { withValidityHint } from './validity-hint.js';
 
 /** A chain's first error, and the verdict's summary of it if the usual one would mislead. */
 export interface Blame {
@@ -15,12 +15,52 @@ export interface Blame {
   readonly summary?: string | undefined;
 }
 
+interface ErrorWording {
+  readonly hints: Hints;
+  readonly inductionPointer?: string | undefined;
+  /** A sentence that says how to see the next line, if the reader has a command line. */
+  readonly aboutNext?: string | undefined;
+  /** Set if the command line, and not the text, has caused the error. */
+  readonly optionBlame?: Blame | undefined;
+}
+
+/** Returns a chain's first error with its whole hint and its fix, for `check` and the pages. */
+export async function firstError(
+  diagnosis: Diagnosis,
+  advice: Advice,
+  goal: Goal,
+  wording: ErrorWording,
+): Promise<Blame> {
+  const error = wording.optionBlame ?? { diagnostic: advisedError(diagnosis, advice, wording) };
+  const diagnostic = withSentenceInHint(error.diagnostic, wording.inductionPointer);
+  return (await blameGap(diagnosis, error.diagnostic, goal, wording)) ?? { ...error, diagnostic };
+}
+
+/** Returns the first error with its fix, and says if another kind of validity would allow it. */
+function advisedError(
+  { shown, diagnostics: [diagnostic], causes }: Diagnosis,
+  advice: Advice,
+  { hints, aboutNext }: ErrorWording,
+): Diagnostic {
+  if (advice.kind === 'surplus-steps') {
+    return advice.error;
+  }
+
+  const mentionsNext = causes[0]?.hasNextLine && aboutNext !== undefined;
+  const unfixed = mentionsNext
+    ? { ...diagnostic, hint: `${diagnostic.hint}. ${aboutNext}` }
+    : diagnostic;
+  const error = advice.kind === 'fix' ? advice.error : unfixed;
+  const hasGoals = advice.next !== undefined;
+  return hints === 'all' ? withValidityHint(error, shown, { hasGoals }) : error;
+}
+
 /** Says how to close a forbidden gap. A gap that is known to be false is another error. */
-export async function blameGap(
+async function blameGap(
   { shown, isInPieces, causes: [cause] }: Diagnosis,
   diagnostic: Diagnostic,
-  { asksFor }: CheckGoal,
-  { hints, inductionPointer }: CheckerSettings,
+  { asksFor }: Goal,
+  { hints, inductionPointer }: ErrorWording,
 ): Promise<Blame | undefined> {
   const fault = shown.faulty.faults[0];
   if (!isForbiddenGap(fault) || isInPieces) {
