@@ -8,6 +8,8 @@ import { type Derivation, lemmaOf } from '../similarity/chain/derivation.js';
 import { named } from '../similarity/chain/step-action.js';
 import { crashPathsIn } from '../similarity/connect/crash-path.js';
 import { STRATEGIES } from '../similarity/generate/strategy.js';
+import { ordinal } from '../support/text/count.js';
+import { positionText } from './position.js';
 import { type IndexedChain, indexChain } from './indexed-chain.js';
 import type {
   ChainSubject,
@@ -38,6 +40,16 @@ export function rejectionOf(subject: ChainSubject): PageRejection | undefined {
   return subject.kind === 'given' && subject.verdict.kind === 'rejected'
     ? subject.verdict
     : undefined;
+}
+
+/**
+ * How a screen refers to the execution at a position, as in `execution 6`. The error for an invalid
+ * execution counts from 1 instead, as in `the 8th execution`, so its screen does the same.
+ */
+export function executionTitle(subject: ChainSubject, index: bigint): string {
+  return rejectionOf(subject)?.code.startsWith('execution.')
+    ? `${ordinal(Number(index) + 1)} execution`
+    : `execution ${positionText(index)}`;
 }
 
 /** The algorithm that fails on a page's chain, if there is one. */

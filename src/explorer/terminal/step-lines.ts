@@ -16,8 +16,7 @@ import { fixLines } from '../../support/input/fix.js';
 import { capitalize } from '../../support/text/capitalize.js';
 import { processRanges } from '../../support/text/list.js';
 import { DEFAULT_NAMES } from '../../support/text/names.js';
-import { rejectionOf } from '../embedded-chain.js';
-import { positionText } from '../position.js';
+import { executionTitle, rejectionOf } from '../embedded-chain.js';
 import { contradictionStop } from '../tour/ends.js';
 import { linkRelation, type ShownStep, shownStep } from '../views/shown-step.js';
 import { endText } from '../views/spread.js';
@@ -32,7 +31,7 @@ export function stepLines(state: TerminalState, width: number): readonly ScreenL
   const { subject, level, process, hasExtraRound } = state;
   const names = subject.names ?? DEFAULT_NAMES;
   const shown = shownStep(subject, level, { names, hasExtraRound });
-  const ends = [shown.before, shown.after].slice(0, level.links === 0n ? 1 : 2).map(titled);
+  const ends = [shown.before, shown.after].slice(0, level.links === 0n ? 1 : 2).map((step) => titled(step, state));
   const notation = ends.flatMap((it) => prose(notationLine(it, names), width));
   const words = hasExtraRound ? longerLines(shown, width) : reasonLines(state, shown, width);
   const start = [
@@ -59,8 +58,8 @@ function assumptionLines({ subject, level }: TerminalState, width: number): read
   return isProof ? prose(supposition(subject.model), width) : [];
 }
 
-function titled(step: NumberedStep): NumberedStep {
-  return { ...step, name: step.name ?? `execution ${positionText(step.index)}` };
+function titled(step: NumberedStep, { subject }: TerminalState): NumberedStep {
+  return { ...step, name: step.name ?? executionTitle(subject, step.index) };
 }
 
 function diagramLines(
@@ -75,7 +74,7 @@ function diagramLines(
     relation: relationOf(state, shown),
     marks: isOneChange ? 'news' : 'changes',
   } as const;
-  const steps = [titled(before), { ...titled(after), ...step }].slice(
+  const steps = [titled(before, state), { ...titled(after, state), ...step }].slice(
     0,
     level.links === 0n ? 1 : 2,
   );

@@ -10,12 +10,14 @@ export class ExecutionsPanel implements Panel {
   readonly title = 'Executions';
   readonly hasViewer = true;
   readonly element = h('div', { class: 'executions' });
-  readonly #pair = new LinkView();
+  readonly #pair: LinkView;
   readonly #row: RowView;
-  #view: LinkView | RowView = this.#pair;
+  #view: LinkView | RowView;
 
   constructor(page: ChainContext) {
+    this.#pair = new LinkView(page);
     this.#row = new RowView(page);
+    this.#view = this.#pair;
   }
 
   show(link: ShownLink): void {

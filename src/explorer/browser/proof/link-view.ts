@@ -22,13 +22,14 @@ import type { NumberedStep } from '../../../similarity/chain/excerpt.js';
 import type { ForcedDecision } from '../../../similarity/chain/forced-decision.js';
 import { executionSummary, shortNotation } from '../../../similarity/link/execution-summary.js';
 import type { Names } from '../../../support/text/names.js';
+import { executionTitle } from '../../embedded-chain.js';
 import { arrange } from '../../pair-arrangement.js';
-import { positionText } from '../../position.js';
+import type { ChainSubject } from '../../subject/subject.js';
 import { linkRelation } from '../../views/shown-step.js';
 import { fill, h, label, set } from '../dom.js';
 import { legendItem, legendList, panelElements } from '../widgets/drawing.js';
 import { freeRoom, NOTES_HEIGHT } from './free-room.js';
-import type { ShownLink } from './panel.js';
+import type { ChainContext, ShownLink } from './panel.js';
 import { Minimap, ZoomControls } from './zoom-controls.js';
 
 /**
@@ -56,7 +57,7 @@ export class LinkView {
   #cachedViewport: { readonly key: string; readonly viewport: Viewport } | undefined;
   #availableSize: { readonly width: number; readonly height: number } | undefined;
 
-  constructor() {
+  constructor(readonly page: ChainContext) {
     const figure = (i: 0 | 1) =>
       h('figure', { class: 'execution' }, this.#captions[i], this.#drawings[i]);
     this.#pair = h('div', { class: 'pair' }, figure(0), this.#relation, figure(1));
@@ -77,7 +78,7 @@ export class LinkView {
       const name = nameOf(step, i);
       fill(
         this.#captions[i]!,
-        captionOf({ ...step, name }, names),
+        captionOf({ ...step, name }, names, this.page.subject),
         forcedText(link.forcedAt(step)),
       );
     }
@@ -128,7 +129,10 @@ export class LinkView {
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
       const panels = layOutDiagram(diagrams[i]!, { ...metrics, hasFrame: true }, width / scale);
-      fill(this.#drawings[i]!, panelElements(panels, describe(step, names), scale));
+      fill(
+        this.#drawings[i]!,
+        panelElements(panels, describe(step, names, this.page.subject), scale),
+      );
     }
     fill(this.#legend, legendOf(diagrams).map(legendItem));
     this.#notes.textContent = diagrams[1]!.notes.join('; ');
@@ -233,12 +237,16 @@ function nameOf({ name }: NumberedStep, side: number): string {
   return name ?? (side === 0 ? 'before' : 'after');
 }
 
-function captionOf({ index, execution, name = '' }: NumberedStep, names: Names): readonly Node[] {
+function captionOf(
+  { index, execution, name = '' }: NumberedStep,
+  names: Names,
+  subject: ChainSubject,
+): readonly Node[] {
   const summary = executionSummary(execution, names);
   const isNotation = shortNotation(execution, names) !== undefined;
   return [
     h('span', { class: 'name' }, label(name)),
-    h('span', { class: 'notation' }, `execution ${positionText(index)}`),
+    h('span', { class: 'notation' }, executionTitle(subject, index)),
     isNotation
       ? h('code', { class: 'notation' }, summary)
       : h('span', { class: 'brief' }, label(summary)),
@@ -250,7 +258,7 @@ function forcedText(decision: ForcedDecision<string> | undefined): HTMLElement |
   return decision && h('span', look, decisionPhrases(decision).join(' '));
 }
 
-function describe({ index, execution }: NumberedStep, names: Names): string {
-  const number = positionText(index);
-  return `Space-time diagram of execution ${number}: ${executionSummary(execution, names)}`;
+function describe({ index, execution }: NumberedStep, names: Names, subject: ChainSubject): string {
+  const title = executionTitle(subject, index);
+  return `Space-time diagram of ${title}: ${executionSummary(execution, names)}`;
 }
