@@ -224,7 +224,7 @@ test.each([
   },
 );
 
-test('a false statement gets a page, whose editor finds a fix on request', async () => {
+test('a false statement gets a page, whose editor opens with the fix', async () => {
   const stdin = 'n=3 f=1\nα_j^i ~p0 α_{j+1}^i\nα_2^i ~ β_2^i\nβ_j^i ~ β_{j+1}^i\n';
   const path = join(folder, 'false.html');
   const { exit, stderr } = await sameview(['explore', '-', '-o', path], { stdin });
