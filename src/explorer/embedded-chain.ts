@@ -9,8 +9,8 @@ import { named } from '../similarity/chain/step-action.js';
 import { crashPathsIn } from '../similarity/connect/crash-path.js';
 import { STRATEGIES } from '../similarity/generate/strategy.js';
 import { ordinal } from '../support/text/count.js';
-import { positionText } from './position.js';
 import { type IndexedChain, indexChain } from './indexed-chain.js';
+import { positionText } from './position.js';
 import type {
   ChainSubject,
   GivenChain,

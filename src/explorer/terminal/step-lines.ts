@@ -31,7 +31,8 @@ export function stepLines(state: TerminalState, width: number): readonly ScreenL
   const { subject, level, process, hasExtraRound } = state;
   const names = subject.names ?? DEFAULT_NAMES;
   const shown = shownStep(subject, level, { names, hasExtraRound });
-  const ends = [shown.before, shown.after].slice(0, level.links === 0n ? 1 : 2).map((step) => titled(step, state));
+  const steps = level.links === 0n ? [shown.before] : [shown.before, shown.after];
+  const ends = steps.map((step) => titled(step, state));
   const notation = ends.flatMap((it) => prose(notationLine(it, names), width));
   const words = hasExtraRound ? longerLines(shown, width) : reasonLines(state, shown, width);
   const start = [

@@ -2,11 +2,11 @@ import { breakOffAdvice } from '../../proof/advice/break-off.js';
 import type { Advice } from '../../proof/advice/choose-advice.js';
 import type { Diagnosis } from '../../proof/advice/diagnosis.js';
 import { decideForbiddenGap } from '../../proof/check/decide-gap.js';
+import type { Hints } from '../../proof/faults/explain-fault.js';
 import { codeOf, isForbiddenGap } from '../../proof/faults/faults.js';
+import type { Goal } from '../../proof/verdict/goal.js';
 import { type Diagnostic, withSentenceInHint } from '../../support/input/diagnostic.js';
 import { capitalize } from '../../support/text/capitalize.js';
-import type { Hints } from '../../proof/faults/explain-fault.js';
-import type { Goal } from '../../proof/verdict/goal.js';
 import { withValidityHint } from './validity-hint.js';
 
 /** A chain's first error, and the verdict's summary of it if the usual one would mislead. */

@@ -24,7 +24,13 @@ import type { Presentation } from '../frame/presentation.js';
 import type { ChainPage } from '../proof/chain-page.js';
 import type { BoardView } from '../widgets/board-view.js';
 import { textButton } from '../widgets/controls.js';
-import { CHANGED_ELSEWHERE, documentMenu, type FileRemark, missingDocument, SourceEditor } from './source-editor.js';
+import {
+  CHANGED_ELSEWHERE,
+  documentMenu,
+  type FileRemark,
+  missingDocument,
+  SourceEditor,
+} from './source-editor.js';
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
 const DEBOUNCE_MS = 150;
