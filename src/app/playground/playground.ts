@@ -308,7 +308,7 @@ class Playground {
     this.#runner.status.offerCheck(
       isUnchecked ? { name, check: () => this.#check(name) } : undefined,
     );
-    this.#runner.file = name;
+    this.#runner.setFile(name);
   }
 
   #check(name: string): void {

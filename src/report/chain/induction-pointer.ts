@@ -29,7 +29,7 @@ export function needsInduction(
   if (!hasInduction(chain, input, goal)) {
     return false;
   }
-  const arguesInWords = verdict.word === 'invalid' && INDUCTION_WORD.test(readableText(input.head));
+  const arguesInWords = verdict.word === 'invalid' && INDUCTION_WORD.test(startOf(input));
   return isProofForFewerRounds(chain, verdict) || hasGeneralGap(chain) || arguesInWords;
 }
 
@@ -45,7 +45,7 @@ export function pointerToInduction(name = STARTER_FILE): string {
 function hasInduction({ model }: DiagnosedChain, input: Input, goal: Goal): boolean {
   if (model === undefined) {
     // The reader has stopped above the model line, or the text is meant for every f.
-    const faulty = goal.faulty ?? /\bf\s*=\s*(\d+)/.exec(readableText(input.head))?.[1];
+    const faulty = goal.faulty ?? /\bf\s*=\s*(\d+)/.exec(startOf(input))?.[1];
     return faulty === undefined || Number(faulty) >= 2;
   }
 
@@ -75,4 +75,8 @@ function hasGeneralGap(chain: DiagnosedChain): boolean {
     default:
       return false;
   }
+}
+
+function startOf({ head }: Input): string {
+  return readableText(head);
 }

@@ -83,8 +83,8 @@ export class SessionRunner {
   #session: Session = { line: '', files: {} };
   #evaluation: Evaluation | undefined;
   #state: RunState = { phase: 'pending', reads: [] };
-  /** The file on the screen, which the next result is shown for. */
-  file: string | undefined;
+  /** The file on the screen. */
+  #file: string | undefined;
 
   constructor(
     readonly python: PythonSupport | undefined,
@@ -119,7 +119,12 @@ export class SessionRunner {
     this.#timer = window.setTimeout(() => void this.#evaluate(session), delay);
   }
 
-  /** Shows the current result again, after `file` has changed. */
+  /** Names the file on the screen, which the next result is shown for. */
+  setFile(file: string | undefined): void {
+    this.#file = file;
+  }
+
+  /** Shows the current result again, after `setFile`. */
   refresh(): void {
     if (this.#evaluation) this.#show(this.#evaluation);
     else if (this.#undrawn) this.#showDrawing(this.#undrawn);
@@ -149,7 +154,7 @@ export class SessionRunner {
   }
 
   #exploreCommands({ line }: Session): Commands | undefined {
-    return this.subjects.explore(commandsFor(this.file, commandsOf(line), this.#evaluation));
+    return this.subjects.explore(commandsFor(this.#file, commandsOf(line), this.#evaluation));
   }
 
   async #evaluate(session: Session): Promise<void> {
@@ -183,9 +188,9 @@ export class SessionRunner {
   /** Adds the diagram of the file on the screen to a result that is about several files. */
   async #drawFile(evaluation: Evaluation): Promise<void> {
     const session = this.#session;
-    const commands = commandsFor(this.file, commandsOf(session.line), evaluation);
+    const commands = commandsFor(this.#file, commandsOf(session.line), evaluation);
     this.#stop(session);
-    if (!evaluation.fileResults?.has(this.file ?? '')) return;
+    if (!evaluation.fileResults?.has(this.#file ?? '')) return;
 
     const run = this.#program.begin(() => undefined);
     const runHere = (its: Commands): Promise<Evaluation> => run(this.#input(session, its));
@@ -241,7 +246,7 @@ export class SessionRunner {
   }
 
   #showDrawing(evaluation: Evaluation): void {
-    this.status.showDrawing(focusOn(this.file, this.#session, evaluation));
+    this.status.showDrawing(focusOn(this.#file, this.#session, evaluation));
   }
 
   #finish(evaluation: Evaluation): void {
@@ -250,7 +255,7 @@ export class SessionRunner {
   }
 
   #show(evaluation: Evaluation): void {
-    const focus = focusOn(this.file, this.#session, evaluation);
+    const focus = focusOn(this.#file, this.#session, evaluation);
     this.#evaluation = evaluation;
     this.status.showVerdict(focus);
     this.actions.mark(evaluation.remarks ?? [], focus.goals);
@@ -259,7 +264,7 @@ export class SessionRunner {
   }
 
   #showResult(evaluation: Evaluation): void {
-    const { missing, subject } = focusOn(this.file, this.#session, evaluation);
+    const { missing, subject } = focusOn(this.#file, this.#session, evaluation);
     // A report on several files names each of them itself.
     const heading = evaluation.fileResults ? undefined : subject;
     this.result.show({ ...evaluation, missing, stderr: this.#notesOf(evaluation) }, heading);

@@ -19,17 +19,18 @@ export class TourControls {
     this.#place,
     this.#cost,
   ];
-  readonly trail: TourTrail;
+  readonly #trail: TourTrail;
 
   constructor(
     readonly page: ChainContext,
     readonly tour: readonly TourStop[],
   ) {
-    this.trail = new TourTrail(tour);
+    this.#trail = new TourTrail(tour);
   }
 
   show({ stop, level, around }: ChainPosition): void {
-    const { tour, trail } = this;
+    const { tour } = this;
+    const trail = this.#trail;
     trail.visit({ stop, level, around });
     set(this.#back, 'aria-disabled', String(trail.back === undefined));
     set(this.#next, 'aria-disabled', String(trail.next === undefined));
@@ -41,8 +42,13 @@ export class TourControls {
     fill(this.#cost, stop !== undefined && tour.some((it) => it.entry) ? undefined : cost);
   }
 
+  /** Returns a function that makes Back and Next forget every later move. */
+  bookmark(): () => void {
+    return this.#trail.bookmark();
+  }
+
   move(by: -1 | 1): void {
-    const target = by < 0 ? this.trail.back : this.trail.next;
+    const target = by < 0 ? this.#trail.back : this.#trail.next;
     if (target) this.page.go(target, 'write');
   }
 }

@@ -18,7 +18,7 @@ export function tourDeck(
   return {
     place() {
       const { level, stop, around } = position();
-      return { level, stop, around, restoreControls: controls.trail.bookmark() };
+      return { level, stop, around, restoreControls: controls.bookmark() };
     },
     step: (by) => controls.move(by),
     show({ restoreControls, ...place }) {
