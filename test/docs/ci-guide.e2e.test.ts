@@ -22,10 +22,13 @@ function blockAfter(text: string): string {
   return block;
 }
 
-/** Runs a recipe without `set -e`, because not every CI system stops at the first failure. */
+/**
+ * Runs a recipe without `set -e`, because not every CI system stops at the first failure. As on
+ * GitHub and GitLab, its standard input is an empty pipe.
+ */
 function run(recipe: string, cwd = folder) {
   const definition = `sameview() { "${process.execPath}" "${PROGRAM}" "$@"; }`;
-  return spawnSync('sh', ['-c', `${definition}\n${recipe}`], {
+  return spawnSync('sh', ['-c', `${definition}\n: | {\n${recipe}\n}`], {
     cwd,
     encoding: 'utf8',
     env,
@@ -33,6 +36,18 @@ function run(recipe: string, cwd = folder) {
 }
 
 const PROOF = blockAfter('Put your finished proofs');
+
+test('the generated proof is checked only if the command names its strategy', () => {
+  expect(run('sameview check -n 4 -f 2').status).toBe(2);
+  expect(run(blockAfter('standard input is a pipe')).status).toBe(0);
+});
+
+test('the recipe for test data exempts a wrong submission', () => {
+  write('submissions/ada/answer1.chain', 'n=4 f=1\n0000 ~ 1111');
+  const homework = 'sameview worksheet --exercises missing -o hw.html';
+  const recipe = [homework, blockAfter('## Test data').trim(), 'sameview scenarios'].join(' && ');
+  expect(run(recipe).status).toBe(0);
+});
 
 describe('the job for GitLab', () => {
   const job = blockAfter('save this as `.gitlab-ci.yml`');

@@ -30,9 +30,9 @@ const wordsIn = (page: string): number => textOf(page).match(/\S+/g)!.length;
 
 const linksIn = (text: string): string[] => text.match(/(?<=\]\()[^)#]+/g) ?? [];
 
-test('the manual has at most 31 pages and 36,500 words, in docs/ and docs/more/', () => {
+test('the manual has at most 31 pages and 32,000 words, in docs/ and docs/more/', () => {
   expect(MANUAL.length).toBeLessThanOrEqual(31);
-  expect(MANUAL.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(36_500);
+  expect(MANUAL.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThanOrEqual(32_000);
   expect(new Set(MANUAL.map(dirname))).toEqual(new Set(['docs', 'docs/more']));
 });
 
