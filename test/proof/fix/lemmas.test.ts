@@ -84,3 +84,11 @@ test('an unknown process in what a lemma claims is to become a parameter', async
   const words = await wordsOf(PROOF.with(4, '  to: p reaches all but q in round k'));
   expect(words).toContain('make q a parameter of the lemma, and use the lemma inside "for each');
 });
+
+slowTest('an edit is not offered if it breaks a size of the range that passes', async () => {
+  // With `k <= 1`, the proof would hold for one crash, but no longer for two.
+  const draft = PROOF.with(5, '  if k > 1:');
+  const words = await wordsOf(draft, '-n 4 -f 1..2');
+  expect(words).toMatch(/rejected: <stdin>, n=4, f=1.*accepted: <stdin>, n=4, f=2/);
+  expect(words).not.toContain('if k <= 1');
+});

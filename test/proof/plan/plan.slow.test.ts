@@ -3,7 +3,10 @@ import type { Execution, Model } from '../../../src/kernel/index.js';
 import { formatExecution } from '../../../src/model/notation/notation.js';
 import { ProofLevel } from '../../../src/proof/levels/level.js';
 import { type Plan, type PlanSign, type PlanStep, planOf } from '../../../src/proof/plan/plan.js';
+import { headingOf } from '../../../src/proof/plan/plan-words.js';
 import { argumentPicture } from '../../../src/report/figure-content/table/argument-picture.js';
+import { textbook } from '../../../src/similarity/generate/textbook.js';
+import { DEFAULT_NAMES } from '../../../src/support/text/names.js';
 import { runToEnd } from '../../../src/support/work.js';
 import { draws, IS_THOROUGH, law } from '../../law.js';
 import { isCorrect, isDelivered, isUp, nestedView } from '../../oracle/views.js';
@@ -200,3 +203,17 @@ law([variedProofs], { numRuns: draws(IS_THOROUGH ? 400 : 160) })(
     }
   },
 );
+
+test('a step is called backwards only if it runs opposite to its own example', () => {
+  const whole = new ProofLevel(textbook({ n: 3, f: 1, rounds: 1 }));
+  const plan = runToEnd(planOf(whole))!;
+  const { step, segment: silencing } = plan.instanceAt(whole.descend([0, 0]))!;
+  const { segment: restoring } = plan.instanceAt(whole.descend([0, 2]))!;
+  const headings = [silencing, restoring].map((example) =>
+    [silencing, restoring].map((it) => headingOf({ ...step, segment: example }, DEFAULT_NAMES, it)),
+  );
+  expect(headings).toEqual([
+    ['Step 1. Silence p0', 'Step 1 backwards. Restore p0'],
+    ['Step 1 backwards. Silence p0', 'Step 1. Restore p0'],
+  ]);
+});

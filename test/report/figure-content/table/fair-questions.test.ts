@@ -28,6 +28,7 @@ import { sameview } from '../../../app/cli/sameview.js';
 import { randomWalks, smallVariant } from '../../../arbitraries.js';
 import { sharedFolder, writerIn } from '../../../folder.js';
 import { draws, premise, slowLaw } from '../../../law.js';
+import { x } from '../../../notation.js';
 import { everyExecution } from '../../../oracle/enumerate.js';
 
 /* The rules that hold for every figure with blanks. */
@@ -258,3 +259,23 @@ test.each(['svg', 'tikz', 'text', 'beamer', 'mermaid'])(
     expect((await sameview(line)).stdout).toMatch(/n.{0,12}=.{0,12}4.{0,12}, .{0,12}f/);
   },
 );
+
+test('a copied neighbour is ruled out if the next execution is also blank', () => {
+  // No link of this chain can be skipped, so a copy never fits between two given executions.
+  const chain = ['000', '000 p0@1-p2', '100 p0@1-p2', '100'];
+  const steps = chain.map((text, i) => ({
+    execution: x(text),
+    index: BigInt(i),
+    witness: undefined,
+    name: `mine${i}`,
+    isLabel: true,
+  }));
+  const rulesOutCopies = (...indices: readonly bigint[]): boolean => {
+    const options = { blankIndices: new Set(indices) };
+    const { task = '' } = runToEnd(composeExcerpt({ model: ONE_CRASH, steps }, 'strip', options));
+    return task.includes('A copy of a neighbouring execution does not count');
+  };
+  expect(rulesOutCopies(1n)).toBe(false);
+  expect(rulesOutCopies(2n)).toBe(false);
+  expect(rulesOutCopies(1n, 2n)).toBe(true);
+});

@@ -142,3 +142,12 @@ test('if two known layouts match, the first words compete even with other names'
     suggestion: { host: '1' },
   });
 });
+
+test('an empty clock is an initial event only if it names its own host', async () => {
+  const parser = /(?<host>\w+) (?<clock>\{.*\}) (?<event>.*)/;
+  const startingWith = (clock: string) => told(`a ${clock} start\na {"a":1} work`, { parser });
+  expect(await startingWith('{"a":0}')).toContain('p0 a:');
+  for (const clock of ['{}', '{"b":0}', '{"a":0,"b":1}']) {
+    expect(await startingWith(clock), clock).toMatch(/^1:3 log.clock: /);
+  }
+});
