@@ -80,8 +80,8 @@ test.each(['SIGHUP', 'SIGTERM', 'SIGINT'] as const)(
 
 posixTest('where chmod fails, a replaced file and its private copy still get their modes', () => {
   const share = `import fs from 'node:fs'; import { syncBuiltinESMExports } from 'node:module';
-    const refusal = Object.assign(new Error('chmod'), { code: 'EPERM', syscall: 'chmod' });
-    fs.promises.chmod = () => Promise.reject(refusal);
+    const error = Object.assign(new Error('chmod'), { code: 'EPERM', syscall: 'chmod' });
+    fs.promises.chmod = () => Promise.reject(error);
     syncBuiltinESMExports();`;
   writeFileSync(at('share.mjs'), share);
   writeFileSync(at('a.tex'), 'mine', { mode: 0o600 });

@@ -211,7 +211,7 @@ test.each([1, 2])('an article does not replace an exam with %i variants unasked'
   expect((await sameview(`${line} --format latex`)).exit).toBe(0);
 });
 
-posixTest('a link to a missing file is written through, and a loop is refused', async () => {
+posixTest('a link to a missing file is written through, and a loop is an error', async () => {
   const link = join(folder, 'link.svg');
   symlinkSync('target.svg', link);
   await sameview(`draw -n 3 -f 1 -o ${link}`);

@@ -51,7 +51,7 @@ function* falseTo(read: ParsedProof, model: Model, blamed: FullFault): Work<stri
   );
 }
 
-/** Finds out whether a contract that does not fit its use is all that is wrong. */
+/** Finds out whether the only error is a contract that does not fit its use. */
 function* needlessContract(
   { proof }: ParsedProof,
   model: Model,

@@ -18,7 +18,7 @@ const EXAMPLES = readdirSync('examples', { recursive: true, encoding: 'utf8' })
 
 async function subjectOf(path: string): Promise<ChainSubject> {
   const source = { file: path, line: '', text: readFileSync(path, 'utf8') };
-  const requirements = path.endsWith('.proof') ? { model: { n: 4, f: 2, rounds: 2 } } : undefined;
+  const requirements = path.endsWith('.proof') ? { model: { n: 4, f: 2, rounds: 2 } } : {};
   const result = await sourceSubject({ ...source, requirements }, new AbortController().signal);
   return (result as { subject: ChainSubject }).subject;
 }
