@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { sameview } from '../app/cli/sameview.js';
 
 test.each([
-  ['view 000', { n: 3, f: 0, rounds: 1 }],
-  ["view '0100 p0@1-p3 p1@3'", { n: 4, f: 2, rounds: 3 }],
-  ["view '000 p0@1' -r 2", { n: 3, f: 1, rounds: 2 }],
+  ['view 000', { n: 3, f: 1, rounds: 1 }],
+  ["view '0100 p0@1-p3 p1@3'", { n: 4, f: 3, rounds: 3 }],
+  ["view '000 p0@1' -r 2", { n: 3, f: 2, rounds: 2 }],
   ["view '0000 p0@1' -f 2", { n: 4, f: 2, rounds: 2 }],
   ["view '020 p0/1 p1/2-p0'", { n: 3, f: 2, rounds: 2, failures: 'message-loss', values: 3 }],
   ["similar 000 '000 p0@1-p2'", { n: 3, f: 1, rounds: 1 }],
