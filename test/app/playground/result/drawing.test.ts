@@ -7,6 +7,7 @@ import { subjects } from '../subject-commands.js';
 
 const files = {
   'a.chain': 'n=3 f=1 rounds=1\n000\n~p1 000 p0@1-p2\n',
+  'c.chain': 'n=3 f=1\nC_k := 1^k 0^{n-k}\nC_0 ≈ C_3\n',
   'a.proof': readFileSync(
     new URL('../../../../examples/lemmas/by-hand.proof', import.meta.url),
     'utf8',
@@ -33,7 +34,7 @@ test.each([
   expect(await outputOf(subjects.explore(commandsOf(line)))).toMatch(/^<!doctype html/i);
 });
 
-test.each(['view 000 p1', 'view -p 1 000', 'similar 000 100 p1 --json', 'similar -f 1 000 100'])(
+test.each(['view 000 p1', 'view -p 1 000', 'similar 000 100 --json', 'similar c.chain C_0 C_1'])(
   'the playground can draw the executions of "%s"',
   async (line) => {
     expect(await outputOf(subjects.draw(commandsOf(line), undefined, 800))).toMatch(/^<svg/);
