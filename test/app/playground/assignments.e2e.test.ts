@@ -68,8 +68,8 @@ async function storedSheets(visit: Visit): Promise<readonly string[]> {
   for (const text of texts.filter((it) => !sheets.has(it))) {
     const path = write(`${sheets.size}/hw.assignment.json`, text);
     const sheet = join(dirname(path), 'hw.html');
-    await sameview(`worksheet ${path} -o ${sheet}`);
-    sheets.set(text, readFileSync(sheet, 'utf8'));
+    const { exit } = await sameview(`worksheet ${path} -o ${sheet}`);
+    sheets.set(text, exit === 0 ? readFileSync(sheet, 'utf8') : '');
   }
   return texts.map((text) => sheets.get(text)!);
 }
