@@ -41,7 +41,7 @@ test.each(READERS)('%s completes the model of a proof in any form', async (comma
   for (const [chain, model] of [
     ["'α^0 ~ α_1^0' -n 4", '-n 4 -f 1'],
     ["'α^0 ~ α_1^0' -f 1", '-n 3 -f 1'],
-    ["'0000 ~ 0000 p0@2-p3'", '-n 4 -f 1 -r 2'],
+    ["'0000 ~ 0000 p0@2-p3'", '-n 4 -f 2'],
     ["'020 ~ 020 p0!1-p2'", '-n 3 -f 1 --failures send-omission --values 3'],
   ])
     expect(await expectSame(`${command} ${chain}`, `${command} ${chain} ${model}`)).toContain(
