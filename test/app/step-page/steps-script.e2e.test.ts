@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { sharedChromium } from '../../explorer/browser/chromium.js';
+import { WAIT } from '../../wait.js';
 import { sameview } from '../cli/sameview.js';
 
 const chromium = sharedChromium({ reusesTabs: true });
@@ -119,10 +120,14 @@ describe('the page of a run', () => {
         .evaluate((element) => element.getBoundingClientRect().toJSON());
 
     const title = await boxOf('h2.link-title');
-    const event = await boxOf(`.drawing ${mark}`);
+    const bar = await boxOf('.bar');
     expect(title.top).toBeGreaterThanOrEqual(0);
-    expect(event.top).toBeGreaterThan(title.bottom);
-    expect(event.bottom).toBeLessThan((await boxOf('.bar')).top);
+    // A rollback is animated, and each of its frames replaces the drawing's elements.
+    await vi.waitFor(async () => {
+      const event = await boxOf(`.drawing ${mark}`);
+      expect(event.top).toBeGreaterThan(title.bottom);
+      expect(event.bottom).toBeLessThan(bar.top);
+    }, WAIT);
   });
 
   test('names the messages that are lost in transit, as recover does', async () => {
