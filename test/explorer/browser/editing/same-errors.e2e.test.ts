@@ -72,7 +72,9 @@ test('the verdict on an unfinished chain has no remark that check leaves out', a
   const stdin = chain('n=3 f=1', ...TO_100);
   const visit = await firstScreen(stdin);
   expect((await sameview('check -', { stdin })).stdout).not.toContain('broadcast');
-  expect(await visit.text('.verdict')).not.toContain('broadcast');
+  const verdict = await visit.text('.verdict');
+  expect(verdict).toMatch(/^unfinished: /);
+  expect(verdict).not.toContain('broadcast');
 });
 
 test.for([
