@@ -13,25 +13,26 @@ interface CommentedStep {
 
 /**
  * Whether a comment has the generator's wording, but does not describe the link that leads to its
- * execution. That happens when a saved chain is edited, reversed or renumbered.
+ * execution. That happens when a saved chain is edited, reversed or renumbered. A file may start in
+ * the middle of a chain, so the first execution only has to show the result of each change.
  */
-export function isStaleComment(comment: string, { before, after, first }: CommentedStep): boolean {
+export function isStaleComment(comment: string, step: CommentedStep): boolean {
   if (generatedComment(comment) === undefined) {
     return false;
   }
   const changes = comment.trim().split(' · ').at(-1)?.split(', ') ?? [];
-  return before === undefined || !changes.every((change) => isMade(change, before, after, first));
+  return !changes.every((change) => isMade(change, step));
 }
 
 /** Whether a link makes one change. See `CHANGE` in `generated-comment.ts` for its forms. */
-function isMade(change: string, before: Execution, after: Execution, first: number): boolean {
+function isMade(change: string, { before, after, first }: CommentedStep): boolean {
   const [group = [], others = []] = (change.match(/p\d+(?:,p\d+)*/g) ?? []).map((processes) =>
     processes.split(',').map((process) => Number(process.slice(1)) - first),
   );
   // A change ends in a round or, for an input, in its value.
   const number = Number(/\d+$/.exec(change)?.[0]);
   const becomesTrue = (holds: (execution: Execution) => boolean): boolean =>
-    holds(after) && !holds(before);
+    holds(after) && (before === undefined || !holds(before));
   const crash = (execution: Execution, processes: readonly number[]): readonly boolean[] =>
     processes.map((process) => crashRound(execution, process) === number);
 

@@ -82,11 +82,21 @@ slowTest.each([
   '-n 3 -f 2 -r 2 --failures message-loss',
   '-n 4 -f 3 -r 2 --uniform --deadline 1',
   '-n 4 -f 2 --problem broadcast',
+  '-n 4 -f 2 --from 3 --count 5',
+  '-n 3 -f 2 -r 3 --failures message-loss --from 1 --count 5',
 ])('the unedited chain for %s keeps every comment', async (options) => {
   const text = await generated(options);
   const lines = text.split('\n').filter((line) => /^[~\d]/.test(line));
   const hasComments = (await labelsOf(text)).map(Boolean);
   expect(lines.filter((line, at) => line.includes('#') !== hasComments[at])).toEqual([]);
+});
+
+test.each([
+  ['000 p0@1-p2', 'lose p0→p2 in round 1', 'lose p0→p1 in round 1'],
+  ['100 p0@1', 'p0 proposes 1', 'p1 proposes 1'],
+])('a part that starts at %s keeps a comment that is true of it', async (start, right, wrong) => {
+  expect(await labelsOf(chain(`${start} # ${right}`))).toEqual([right]);
+  expect(await labelsOf(chain(`${start} # ${wrong}`))).toEqual([undefined]);
 });
 
 const SAVED = await Promise.all(MODELS.map(generated));
@@ -133,20 +143,24 @@ law(
       expect(execution.crashes).toEqual(j ? [crash] : []);
     }
 
-    const ends = [steps[at - 1]?.execution, execution];
+    // The first execution has no link before it, so only the result of a change can be compared.
+    const ends = steps.slice(Math.max(0, at - 1), at + 1).map((step) => step.execution);
     const [, proposer] = /p(\d) proposes 1/.exec(label) ?? [];
-    if (proposer) expect(ends.map((end) => end?.inputs[Number(proposer) - first])).toEqual([0, 1]);
+    if (proposer) {
+      const inputs = ends.map((end) => end.inputs[Number(proposer) - first]);
+      expect(inputs).toEqual([0, 1].slice(-ends.length));
+    }
 
     const [, verb, p, q, round] = /(lose|restore) p(\d)→p(\d) in round (\d)/.exec(label) ?? [];
     if (verb) {
       const running = ends.map((end) => ({
-        ...end!,
-        crashes: end!.crashes.filter((crash) => crash.process !== Number(q) - first),
+        ...end,
+        crashes: end.crashes.filter((crash) => crash.process !== Number(q) - first),
       }));
       const arrives = running.map((end) =>
         isDelivered(end, Number(p) - first, Number(q) - first, Number(round)),
       );
-      expect(arrives).toEqual([verb === 'lose', verb === 'restore']);
+      expect(arrives).toEqual([verb === 'lose', verb === 'restore'].slice(-ends.length));
     }
   }
 });
