@@ -77,8 +77,10 @@ law([fc.constantFrom('textbook', 'short'), fc.constantFrom(0, 1), fc.constantFro
     expect(name).toBe(textbookNameOf(x(fromZero)));
   }
 
-  const figure = (stdin: string) => sameview('draw - --strip 0..20 --json', { stdin });
-  expect(await figure(stdout)).toEqual(await figure(stdout.replace(/ \(.*\)$/gm, '')));
+  const figure = (stdin: string) => sameview('draw - --strip 0..20', { stdin });
+  const drawn = await figure(stdout);
+  expect(drawn.exit).toBe(0);
+  expect(drawn).toEqual(await figure(stdout.replace(/ \(.*\)$/gm, '')));
 });
 
 test('an author’s comment that ends with a name remains a label', async () => {
