@@ -41,6 +41,10 @@ test.each(['view 000 p1', 'view -p 1 000', 'similar 000 100 --json', 'similar c.
   },
 );
 
+test.each(['view 000 p1', 'view -p p1 000'])('the figure of "%s" highlights p1', (line) => {
+  expect(subjects.draw(commandsOf(line), undefined, 800)![0]!.join(' ')).toMatch(/--highlight p1/);
+});
+
 slowTest('the figure for solve shows the chain whose links its verdict counts', async () => {
   const line = 'solve -n 3 -f 1';
   const { stdout } = await sameview(line);
