@@ -5,7 +5,14 @@ import { parseTyped } from '../../model/notation/parse.js';
 import { bareNameOf } from '../../model/notation/pattern.js';
 import { isSame } from '../../model/notation/same-execution.js';
 import { textbookNameOf } from '../../model/notation/textbook-name.js';
+import type { Position } from '../../support/input/diagnostic.js';
 import { plainNotation } from '../read/markup/markup.js';
+
+/** A label that is the name of another execution. */
+export interface FalseName {
+  readonly label: string;
+  readonly at: Position;
+}
 
 /** Words that are separated by a space are a remark, which is not worth parsing. */
 const REMARK = /[a-z]{2} \S/;

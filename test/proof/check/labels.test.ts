@@ -56,6 +56,19 @@ describe('a label that is a name', () => {
     expect((await sameview('draw -', { stdin })).stdout).not.toContain('α^3');
   });
 
+  test.each(['α_j^i ~ α_{j+1}^i', 'α_j^1 ~ α_{j+1}^1'])(
+    'is no caption of its statement, whether or not that is on the chain through %s',
+    async (general) => {
+      const figure = (label: string) =>
+        sameview('draw - --levels', { stdin: chain(`α^0 ~ α_1^0 # ${label}`, general) });
+      expect((await figure('the first link')).stdout).toMatch(/^the first link/im);
+
+      const { stdout, stderr } = await figure('α^3');
+      expect(stdout).not.toContain('α^3');
+      expect(stderr.match(/the label \S+/g)).toEqual(['the label α^3']);
+    },
+  );
+
   test('is also checked on the command line', async () => {
     const { stdout, stderr } = await sameview("draw '000 # α^3'");
     expect(stdout).not.toContain('α^3');
