@@ -187,6 +187,14 @@ describe('the limits of a run', () => {
   });
 });
 
+test.each([
+  [SILENCE, 'undo:\n      p proposes 1', 'p0 does not propose 1 here'],
+  [IN_PLACE, 'undo:\n      p proposes 1', 'p0 does not propose 1 here'],
+  [IN_PLACE, 'p proposes 0', 'p0 already has this input'],
+])('an input that does not change is described truly (%#)', async (lemma, line, message) => {
+  expect((await checked(lemma, THEOREM.replace('p proposes 1', line))).text).toContain(message);
+});
+
 describe('what a run adds to the kernel’s error', () => {
   test('is the lemma whose false "to" was trusted', async () => {
     const body = '\n  for each q:\n    remove p->q in round 2';
@@ -195,7 +203,7 @@ describe('what a run adds to the kernel’s error', () => {
       'theorem:\n  for each p:\n    last(p) from round 1\n    remove p->others in round 1';
     const { text } = await checked(last, theorem);
     expect(text).toMatch(
-      /:11:5: proof.not-sent: .* the lemma last on line 3, .* ends at 0000 p0@2/,
+      /:11:5: proof.not-sent: .* last on line 3, .* for k=1 ends at 0000 p0@2 instead of 0000 p0@1/,
     );
   });
 

@@ -39,15 +39,24 @@ function* falseTo(read: ParsedProof, model: Model, blamed: FullFault): Work<stri
     ? yield* firstError(read.proof, model, MAX_STEPS)
     : undefined;
   const { lemma } = first?.fault.case ?? {};
-  if (first?.fault.code !== 'proof.end' || first.fault.part === blamed.part || !lemma) {
+  const required = first?.required;
+  if (
+    first?.fault.code !== 'proof.end' ||
+    first.fault.part === blamed.part ||
+    !lemma ||
+    !required
+  ) {
     return undefined;
   }
 
   const { to } = read.written.lemmas.find(({ name }) => name === lemma.name) ?? {};
-  const end = briefExecution(first.reached, read.source?.reading.first ?? 0);
+  const [end, promised] = [first.reached, required].map((execution) =>
+    briefExecution(execution, read.source?.reading.first ?? 0),
+  );
+  const round = lemma.round === undefined ? '' : `for ${lemma.round}=${first.fault.case.round} `;
   return (
     `the cause may be the lemma ${lemma.name} on line ${locator(read)(lemma).at.line}, which ` +
-    `promises "${failures(to)}", but ends at ${end} before this error`
+    `promises "${failures(to)}", but ${round}ends at ${end} instead of ${promised}`
   );
 }
 
