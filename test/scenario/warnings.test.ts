@@ -80,6 +80,7 @@ test.each([
   [EARLIER_MARKS, { a: 4 }, false],
   [EARLIER_MARKS, { a: 8 }, true],
   [EARLIER_MARKS, { a: 4, b: 4 }, false],
+  [EARLIER_MARKS, { a: 10, b: 1 }, true],
   [POINTS, { a: 4 }, false],
 ])('an update from %j to the maxima %j needs --no-strict: %s', (before, maxima, isRefused) => {
   const maximum = Object.values(maxima).reduce((a, b) => a + b);
