@@ -11,7 +11,8 @@ export const SUBJECTS = {
   /** A figure of the proof for one crash and any n. */
   anyN: [
     'needs a number of processes',
-    'give one, such as -n 4; a figure for any n shows consensus with one crash in one round',
+    'give one, such as -n 4; a figure for any n shows consensus with one crash in one round, ' +
+      'or with -f any, the induction for more crashes',
   ],
   /** The figure of the induction. */
   anyF: [
