@@ -1,8 +1,10 @@
 import {
   chmodSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   statSync,
   symlinkSync,
   writeFileSync,
@@ -160,7 +162,7 @@ test('there is a copy exactly if the chunks differ from the previous contents', 
   await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
-test.each(['hw.md', 'hw.html'])('%s is copied only after an edit', async (name) => {
+test.each(['hw.md', 'hw.html', 'handout'])('%s is copied only after an edit', async (name) => {
   const path = join(folder, name);
   await sameview(`${SHEET} -o ${path}`);
   expect((await sameview(`${SHEET} -n 5 -o ${path}`)).stderr).not.toContain('previous');
@@ -209,6 +211,26 @@ test.each([1, 2])('an article does not replace an exam with %i variants unasked'
   const refused = await sameview(line);
   expect(refused).toMatchObject({ exit: 2, stderr: expect.stringContaining('--format exam') });
   expect((await sameview(`${line} --format latex`)).exit).toBe(0);
+});
+
+test('exam questions are recognised without their opening comment', async () => {
+  const line = `${SHEET} -o ${join(folder, 'q.tex')}`;
+  await sameview(`${line} --format exam`);
+  write('q.tex', read(join(folder, 'q.tex')).replace(/^%.*\n/gm, ''));
+  expect((await sameview(line)).stderr).toContain('has questions for the exam class');
+});
+
+posixTest('the copy of a linked assignment stays in the folder of its target', async () => {
+  const name = 'hw.assignment.json';
+  const [link, secrets] = [join(folder, name), join(folder, 'secrets')];
+  await sameview(`worksheet --exercises witness -o ${join(folder, 'hw.html')}`);
+  mkdirSync(secrets);
+  renameSync(link, join(secrets, name));
+  symlinkSync(join(secrets, name), link);
+
+  await sameview(`worksheet ${link} --redraw 1 -o ${join(folder, 'hw.html')}`);
+  expect(readdirSync(folder).sort()).toEqual([name, 'hw.html', 'secrets']);
+  expect(readdirSync(secrets).sort()).toEqual([name, 'hw.old-1.assignment.json']);
 });
 
 posixTest('a link to a missing file is written through, and a loop is an error', async () => {

@@ -9,7 +9,7 @@ import { count } from '../../../support/text/count.js';
 import { sumOf } from '../points.js';
 import type { Prose } from '../prose.js';
 import type { Worksheet } from '../worksheet.js';
-import { SECRET_NOTICE } from './key-title.js';
+import { EXAM_MACRO, SECRET_NOTICE } from './key-title.js';
 import { centred, inline, paragraph, tableText } from './latex.js';
 import { sectionsOf } from './pages.js';
 import { preface } from './preface.js';
@@ -36,7 +36,7 @@ const MAX_HEIGHT = 560;
 
 /** Starts a new page if #1 lines of text and #2 more points fit on a page, but not on this one. */
 const KEEP_TOGETHER = [
-  '\\def\\sameviewneed#1#2{\\par\\penalty0',
+  `\\def${EXAM_MACRO}#1#2{\\par\\penalty0`,
   '  \\ifdim\\dimexpr#1\\baselineskip+#2pt\\relax<\\textheight',
   '    \\ifdim\\dimexpr#1\\baselineskip+#2pt\\relax>\\dimexpr\\pagegoal-\\pagetotal\\relax',
   '      \\newpage\\fi',
@@ -263,7 +263,7 @@ function roomFor(blocks: readonly Versions<DrawnBlock>[]): readonly string[] {
 }
 
 function needText(lines: number, points: number): string {
-  return `\\sameviewneed{${Math.ceil(lines)}}{${Math.ceil(points)}}`;
+  return `${EXAM_MACRO}{${Math.ceil(lines)}}{${Math.ceil(points)}}`;
 }
 
 /** An estimate for a font of 12 points, which is the largest that the class offers. */

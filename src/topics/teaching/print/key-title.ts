@@ -3,6 +3,9 @@ import { LANGUAGES } from '../texts/languages.js';
 /** The first line of a file for the exam class, which has a key but no title. */
 export const SECRET_NOTICE = '% KEEP THIS FILE SECRET, because it contains the key';
 
+/** A macro that only such a file has. Unlike the notice, it cannot be deleted. */
+export const EXAM_MACRO = '\\sameviewneed';
+
 /**
  * That notice, or the end of a key's title in any language and format. A PDF may have its title in
  * hexadecimal UTF-16.

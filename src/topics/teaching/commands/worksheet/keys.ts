@@ -9,7 +9,7 @@ import { type Files, ignoreSystemError } from '../../../../commands/framework/ho
 import { bytesAt } from '../../../../commands/framework/output/regular-files.js';
 import { readableText } from '../../../../support/input/bytes.js';
 import { fileNames, foldCase, type Student } from '../../class/student.js';
-import { KEY_TITLE, SECRET_NOTICE } from '../../print/key-title.js';
+import { EXAM_MACRO, KEY_TITLE } from '../../print/key-title.js';
 import { EXTENSIONS } from './document.js';
 import type { PrintRequest } from './request.js';
 
@@ -42,7 +42,7 @@ export async function assertNoExamAt(files: Files, output: string): Promise<void
     const path = join(dirname(output), name);
     const isOutput = [name, name.replace(/-\d+(?=\.tex$)/, '')].includes(basename(output));
     const bytes = isOutput ? await bytesAt(files, path) : undefined;
-    if (bytes && readableText(bytes).includes(SECRET_NOTICE)) {
+    if (bytes && readableText(bytes).includes(EXAM_MACRO)) {
       throw usageError(
         `${path} has questions for the exam class`,
         'add --format exam to write them again, or --format latex for a whole document',
