@@ -1,6 +1,7 @@
 import { chooseAdvice } from '../../proof/advice/choose-advice.js';
 import { type Diagnosis, diagnosisOf } from '../../proof/advice/diagnosis.js';
 import type { CheckedChain, RejectedChain } from '../../proof/check/checked-chain.js';
+import { evidenceOf } from '../../proof/check/evidence.js';
 import type { NextStep } from '../../proof/next/next-step.js';
 import { firstError } from '../../report/chain/blame.js';
 import { formOf, rejectionSummary } from '../../report/chain/check-answer.js';
@@ -9,6 +10,7 @@ import {
   needsInduction,
   pointerToInduction,
 } from '../../report/chain/induction-pointer.js';
+import { GAP_HINT, hintToAskForLess } from '../../report/chain/shortfall-hint.js';
 import { type Diagnostic, withSentenceInHint } from '../../support/input/diagnostic.js';
 import { lastingHints } from './verdict-words.js';
 
@@ -65,7 +67,7 @@ export async function continuationAdvice(
   options: AdviceOptions,
 ): Promise<ChainAdvice> {
   const { searchesFix, verdict } = options;
-  const hints = lastingHints(verdict, checked.model);
+  const hints = [...(await gapHints(checked, options)), ...lastingHints(verdict, checked.model)];
   const pointer = needsInduction(checked, options) ? pointerToInduction() : undefined;
   if (checked.status === 'undecided') {
     return { error: withSentenceInHint(checked.diagnostic, pointer), hints };
@@ -74,4 +76,13 @@ export async function continuationAdvice(
   const advice = await chooseAdvice(checked, { searchesFix, plans: 'goals' });
   const completion = advice.kind === 'completion' ? advice.error.hint : undefined;
   return { hints: [completion ?? [], hints, pointer ?? []].flat(), next: advice.next };
+}
+
+/** The hint of `check` for a sketch, unless that suggests an option, which a page does not have. */
+async function gapHints(
+  checked: CheckedChain,
+  { verdict, goal }: AdviceOptions,
+): Promise<readonly string[]> {
+  const evidence = verdict.shortfalls[0]?.kind === 'gap' ? await evidenceOf(checked) : undefined;
+  return evidence?.kind === 'chain' && !hintToAskForLess(evidence, goal) ? [GAP_HINT] : [];
 }

@@ -103,7 +103,10 @@ const WITHOUT_MODEL = (await generated('-n 4 -f 2 --format proof')).replace(/^n=
 const ALMOST_COMMIT =
   'sameview/chain 3\nn=3 f=1 rounds=1 validity=commit uniform=1\n' +
   '111 p2@1\n~p1 111 p2@1-p1\n~p0 111\n';
-const examples: [string][] = [[WITHOUT_MODEL], [ALMOST_COMMIT]];
+/** No option makes `check` accept this sketch, because it misses a deadline. */
+const LATE_SKETCH =
+  'sameview/chain 3\nn=3 f=1 rounds=1 validity=proposed deadline=1,2\n000\n≈ 111\n';
+const examples: [string][] = [[WITHOUT_MODEL], [ALMOST_COMMIT], [LATE_SKETCH]];
 const forEveryText = law([text], { numRuns: draws(2400), examples });
 
 /** Many edits change nothing or ignore their place, so the same text is often drawn again. */
