@@ -89,9 +89,10 @@ function startProgram(texts: readonly (readonly [path: string, bytes: string])[]
   );
   assets['editor'] = document.querySelector('script:not([id]):last-of-type')!.textContent;
   const worker = new Worker(URL.createObjectURL(new Blob([script!])));
+  // As in a document, an empty file is a text, because no bytes stand for a file that is not kept.
   const files = texts.map(([path, text]) => [
     path,
-    Uint8Array.from(text, (it) => it.charCodeAt(0)),
+    text === '' ? text : Uint8Array.from(text, (it) => it.charCodeAt(0)),
   ]);
   return (input: Partial<ProgramInput>) =>
     new Promise<ProgramOutput>((resolve, reject) => {

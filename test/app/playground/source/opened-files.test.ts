@@ -22,3 +22,7 @@ test('says how to grade a zip archive, instead of asking for UTF-8', async () =>
     'from a terminal',
   );
 });
+
+test('an empty file is an empty text, and not a file of which only the name is kept', async () => {
+  expect(await contentsOf([new File([], 'a.chain')])).toMatchObject({ files: { 'a.chain': '' } });
+});
