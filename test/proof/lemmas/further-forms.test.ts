@@ -123,7 +123,7 @@ describe('the errors of a run', () => {
     expect((await checked(counting)).text).toContain('with p=p0, r=1');
   });
 
-  test('forbid an input to change while a lemma with a contract is running', async () => {
+  slowTest('forbid an input to change while a lemma with a contract is running', async () => {
     const flip = 'lemma flip(p):\n  p proposes 1';
     const outer = `lemma outer(p) from round k:${CONTRACT}\n  silence(p) from round k\n  flip(p)`;
     const { text } = await checked(
@@ -141,7 +141,7 @@ describe('the errors of a run', () => {
     expect((await checked(stuck)).text).toContain('line 5 makes p1 crash, in the use on line 9');
   });
 
-  test.each([
+  slowTest.each([
     ['from f down to 1', 'from f to 1', 'write "down to"'],
     ['from rounds down to r+1', 'from r down to rounds+1', 'write "to" in place of "down to"'],
   ])('mention a loop that never runs: %s as %s', async (right, wrong, hint) => {
@@ -187,7 +187,7 @@ describe('the limits of a run', () => {
   });
 });
 
-test.each([
+slowTest.each([
   [SILENCE, 'undo:\n      p proposes 1', 'p0 does not propose 1 here'],
   [IN_PLACE, 'undo:\n      p proposes 1', 'p0 does not propose 1 here'],
   [IN_PLACE, 'p proposes 0', 'p0 already has this input'],
@@ -207,14 +207,14 @@ describe('what a run adds to the kernel’s error', () => {
     );
   });
 
-  test('is that the proof is accepted without a contract that does not fit', async () => {
+  slowTest('is that the proof is accepted without a contract that does not fit', async () => {
     const text = LOOPS.replace(':\n', ':\n  from: nobody fails\n  to: p is silent from round r\n');
     expect((await checked(text)).text).toMatch(
       /proof.start.* accepted if you delete .* of earlier/,
     );
   });
 
-  test('is the message that keeps a restored process faulty', async () => {
+  slowTest('is the message that keeps a restored process faulty', async () => {
     const { text } = await checked(`theorem:
   let p be the lowest other
   let q be the lowest other

@@ -5,7 +5,7 @@ import type { Crash, Execution } from '../../../../src/kernel/index.js';
 import { generalRow } from '../../../../src/report/figure-content/table/general-row.js';
 import { inductionTable } from '../../../../src/report/figure-content/table/induction-proof.js';
 import { Connector } from '../../../../src/similarity/connect/connector.js';
-import { draws, law } from '../../../law.js';
+import { draws, law, slowLaw } from '../../../law.js';
 import { isCorrect, isDelivered, Names, viewsOf } from '../../../oracle/views.js';
 
 /* Builds real executions from the figure's sentences, and asks the naive oracle about each mark. */
@@ -227,7 +227,7 @@ function expectTrueSigns(cell: TableCell, before: Execution, real: Execution, ro
   }
 }
 
-law([instances], { numRuns: draws(800) })(
+slowLaw([instances], { numRuns: draws(800) })(
   'every input, arrow, cross and sign is true',
   (values) => {
     for (const row of ROWS.filter((it) => it !== EXAMPLE && isShown(it, values))) {
