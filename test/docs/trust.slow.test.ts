@@ -29,7 +29,8 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The code that `checkChain` loads only for gaps, statements and hints. */
-const ON_DEMAND = /\/(connector|dead-end|fill-gaps|read-statements|check-statements)\.ts$/;
+const ON_DEMAND =
+  /\/(connector|dead-end|fill-gaps|read-statements|check-statements|statement-labels)\.ts$/;
 
 const [SECTION] = /^## What each verdict .*?^## /ms.exec(readFileSync(PAGE, 'utf8'))!;
 const MODEL_CODE = pathsIn(/_model code_.*?\.\s/s.exec(SECTION)![0]);

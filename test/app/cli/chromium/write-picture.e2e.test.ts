@@ -1,4 +1,11 @@
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { sharedFolder } from '../../../folder.js';
@@ -110,8 +117,10 @@ test.each(['draw 000', 'recover -', 'replicate duel', 'worksheet --seed 7 --edit
   async (command) => {
     const stdin = 'p0: [] a!\np1: a?\n';
     const written = async (name: string) => {
-      const { exit, stderr } = await sameview(`${command} -o ${join(folder, name)}`, { stdin });
-      const start = readFileSync(join(folder, name), 'utf8').slice(0, 60);
+      // A worksheet would keep a copy of another command's output, and say so.
+      const path = join(mkdtempSync(join(folder, 'output-')), name);
+      const { exit, stderr } = await sameview(`${command} -o ${path}`, { stdin });
+      const start = readFileSync(path, 'utf8').slice(0, 60);
       return { exit, stderr, start };
     };
     const plain = await written('a.txt');
