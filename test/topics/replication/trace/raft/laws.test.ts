@@ -100,3 +100,9 @@ law([seed], { numRuns: draws(40) })(
     }
   },
 );
+
+// A known disagreement: only the checker finds two values in one entry. Either may be wrong.
+test.fails('the checker and the reference implementation agree on one more mutated run', () => {
+  const changed = withOneChange(simulate(1891468146), 1608327669, 1295468275);
+  expect(faultIn(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
+});
